@@ -18,11 +18,6 @@ class JsonReader;
 template <class T>
 using Parsed = std::expected<T, QString>;
 
-struct ClientRing {
-    QString digest;
-    QList<QPair<Slot, QString>> tokens; // by slot; with the name of the node
-};
-
 struct ClientHealth {
     bool serving = false;
     QString node;
@@ -53,11 +48,8 @@ Parsed<ClientHints> hintsFrom(const QJsonObject& object);
 Parsed<ClientConflictsPage> conflictsPageFrom(const QJsonObject& object);
 Parsed<ClientKeyHistory> keyHistoryFrom(const QJsonObject& object);
 Parsed<QList<qint64>> densityFrom(const QJsonObject& object);
-// Returns the number of completed passes when the scrub was started.
-Parsed<qint64> scrubBegunFrom(const QJsonObject& object);
 // Returns the number of peers of the started repair.
 Parsed<int> repairBegunFrom(const QJsonObject& object);
-Parsed<ClientPlan> planFrom(const QJsonObject& object);
 Parsed<ClientProgress> progressFrom(const QJsonObject& object);
 // The event "transfers": only the node and its transfers.
 Parsed<ClientProgress> transfersFrom(const QJsonObject& object);

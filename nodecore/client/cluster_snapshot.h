@@ -4,9 +4,8 @@
 
 #include "nodecore/base/types.h"
 #include "nodecore/engine/version/strict_prefixes.h"
+#include "nodecore/protocol/answers/members.h"
 #include "nodecore/protocol/answers/stats.h"
-#include "nodecore/protocol/words/api_word.h"
-#include "nodecore/protocol/words/member_words.h"
 
 #include <QList>
 #include <QMap>
@@ -18,40 +17,14 @@
 
 namespace ringmaster {
 
-struct MemberSnapshot {
-    QString name;
-    NodeId id;
-    ActorId actor;
-    ApiWord<MemberState> state;
-    QString httpAddress; // host:port
-    QString peerAddress;
-    QString zone; // may be empty
-    double capacity = 1;
-    bool reachable = false; // by the node that was asked, or by this program if it asked the member directly
-    // The node that was asked has just started and has not heard from this member yet, so the member may be
-    // up.
-    bool isAwaited = false;
-    bool takesWrites = true;    // false: its store is read-only or has failed
-    bool takesHints = true;     // false: it has reached its limit for hints
-    bool isBeingFilled = false; // the other members are refilling it after its disk was lost
-    bool isEmptied = false;     // it is being filled, and its data folder was new, not only moved or older
-    bool mayGiveBack = false;   // it was removed, and its data is awaited: it should run once more
-    qint64 unreachableMs = 0;
-    int tokens = 0;
-    int primarySlots = 0;
-    int replicaSlots = 0;
-    qint64 keys = 0;
-    double requestsPerSecond = 0;
-    QString version;
-    bool usesTls = false; // like the node that was asked
+struct MemberSnapshot : ClientMember {
+    bool isEmptied = false; // it is being filled, and its data folder was new, not only moved or older
+    bool usesTls = false;   // like the node that was asked
 
     // What the member says of itself. Only a survey of all members fills these in.
     bool hasAnswered = false;
     QStringList cannotReach = {};     // running members to which it has no working link; sorted
     QMap<QString, qint64> hints = {}; // the writes that it keeps for others, by their owner
-    QList<ActorId> formerActors = {}; // the oldest first
-
-    bool isVoter = true; // on strict keys; false while it may have lost votes
 
     // Returns where clients reach the member; invalid if its address is not host:port.
     QUrl url() const;

@@ -8,13 +8,6 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-constexpr qsizetype maxTraces = 10000;
-constexpr qsizetype maxConflictsInPage = 10000;
-
-} // namespace
-
 Parsed<ClientStats> statsFrom(const QJsonObject& object)
 {
     return answerFrom<ClientStats>(object);
@@ -28,11 +21,8 @@ Parsed<ClientTrace> traceFrom(const QJsonObject& object)
 
 Parsed<QList<ClientTrace>> tracesFrom(const QJsonObject& object)
 {
-    JsonReader reader(object, JsonSource::Answer);
-    QList<ClientTrace> traces;
-    FieldReader fields(reader);
-    fields(field::traces, traces, {.most = maxTraces, .isRequired = true});
-    return finished(reader, std::move(traces));
+    constexpr qsizetype maxTraces = 10000;
+    return requiredField<QList<ClientTrace>>(object, field::traces, maxTraces);
 }
 
 Parsed<ClientHints> hintsFrom(const QJsonObject& object)
@@ -45,37 +35,12 @@ Parsed<ClientHints> hintsFrom(const QJsonObject& object)
 
 Parsed<ClientConflictsPage> conflictsPageFrom(const QJsonObject& object)
 {
-    JsonReader reader(object, JsonSource::Answer);
-    ClientConflictsPage page;
-    reader.require(field::conflicts);
-    reader.require(field::nextCursor);
-    reader.each(field::conflicts, maxConflictsInPage, [&](JsonReader& one) {
-        if (auto key = bytesField(one.object(), field::key))
-            page.conflicts.append({std::move(*key), one.smallIntegerOr(field::siblings, 0)});
-        else
-            one.reject(field::key);
-    });
-    page.nextCursor = reader.textOr(field::nextCursor, 64 * 1024, {});
-    return finished(reader, std::move(page));
-}
-
-Parsed<qint64> scrubBegunFrom(const QJsonObject& object)
-{
-    JsonReader reader(object, JsonSource::Answer);
-    reader.require(field::passes);
-    return finished(reader, reader.integerOr(field::passes, 0));
+    return answerFrom<ClientConflictsPage>(object);
 }
 
 Parsed<int> repairBegunFrom(const QJsonObject& object)
 {
-    JsonReader reader(object, JsonSource::Answer);
-    reader.require(field::peers);
-    return finished(reader, reader.smallIntegerOr(field::peers, 0));
-}
-
-Parsed<ClientPlan> planFrom(const QJsonObject& object)
-{
-    return answerFrom<ClientPlan>(object);
+    return requiredField<int>(object, field::peers);
 }
 
 Parsed<ClientProgress> progressFrom(const QJsonObject& object)

@@ -3,7 +3,7 @@
 // of the key. Plain values; see /api/v1/history/{key} in resources/manual/clients/http-api.md.
 #pragma once
 
-#include "nodecore/client/whole_value.h"
+#include "nodecore/protocol/whole_value.h"
 
 #include <QByteArray>
 #include <QList>

@@ -12,11 +12,13 @@
 #include "nodecore/base/key.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/key_history.h"
-#include "nodecore/client/node_inspection.h"
-#include "nodecore/client/whole_value.h"
 #include "nodecore/engine/version/crdt/value.h"
 #include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/protocol/answers/replica.h"
 #include "nodecore/protocol/answers/ring_change.h"
+#include "nodecore/protocol/answers/stats.h"
+#include "nodecore/protocol/answers/traces.h"
+#include "nodecore/protocol/whole_value.h"
 #include "nodecore/protocol/words/error_word.h"
 
 #include <QByteArray>
@@ -53,26 +55,6 @@ struct ClientQuorum {
     QString trace; // its id; may be empty
     QList<Answer> answered;
     QList<Missing> missing;
-};
-
-struct ClientSibling {
-    QByteArray value;
-    bool deleted = false;
-    QString dot;                          // "<actor>:<counter>"
-    QList<QPair<QString, quint64>> clock; // actor (16 hexadecimal digits) and counter; sorted by actor
-    qint64 writtenMs = 0;
-    QByteArray context;          // replaces only this sibling; empty if it is the only one in the answer
-    qint64 bytes = 0;            // size of the value; known in a placement, too
-    std::chrono::seconds ttl{0}; // time left when the node answered; 0: the value does not expire
-    QByteArray contentType = {}; // empty: none
-    qint64 expiresMs = 0;        // by the nodes' clocks, like writtenMs; 0: the value does not expire
-    bool overwritten = false;    // all siblings are overwrites, and another one is the last
-
-    std::optional<crdt::Type> crdtType() const { return crdt::typeOfContent(contentType); }
-    WholeValue whole() const
-    {
-        return {.bytes = value, .contentType = contentType, .ttl = ttl, .expiresMs = expiresMs};
-    }
 };
 
 struct ClientValue {

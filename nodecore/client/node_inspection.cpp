@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // NodeClient: data of a single node.
 #include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
@@ -78,14 +79,17 @@ void NodeClient::repair(std::optional<Slot> slot, QObject* context, ClientCallba
 void NodeClient::scrub(QObject* context, ClientCallback<qint64> done)
 {
     const QString lost = u"The node did not answer. Start the scrub again; this does no harm."_s;
-    post(route::scrub, {}, context, parsedBy<qint64>(scrubBegunFrom, harmless(lost, std::move(done))));
+    const auto passesFrom = [](const QJsonObject& answer) {
+        return requiredField<qint64>(answer, field::passes);
+    };
+    post(route::scrub, {}, context, parsedBy<qint64>(passesFrom, harmless(lost, std::move(done))));
 }
 
 void NodeClient::plan(const QJsonArray& changes, QObject* context, ClientCallback<ClientPlan> done)
 {
     const QString lost = u"The node did not answer. Nothing was changed. Plan the change again."_s;
     post(route::plan, {{field::changes, changes}}, context,
-         parsedBy<ClientPlan>(planFrom, harmless(lost, std::move(done))));
+         parsedBy<ClientPlan>(answerFrom<ClientPlan>, harmless(lost, std::move(done))));
 }
 
 void NodeClient::progress(QObject* context, ClientCallback<ClientProgress> done)

@@ -44,7 +44,7 @@ ringmaster_header_set(network EXTENDS engine USES Qt6::Network Qt6::Sql HEADERS
     <QJsonDocument> <QJsonObject> <QPointer> <QProcess> <QRandomGenerator> <QRegularExpression> <QSocketNotifier>
     <QSslConfiguration> <QStringDecoder> <QTcpServer> <QTcpSocket> <QThread> <QTimer> <QUrl>
     <nodecore/base/json_document.h> <nodecore/client/client_json.h> <nodecore/client/node_client.h>
-    <nodecore/client/node_inspection.h> <nodecore/protocol/route.h> <nodecore/protocol/words/error_word.h>)
+    <nodecore/protocol/route.h> <nodecore/protocol/words/error_word.h>)
 
 ringmaster_header_set(window EXTENDS network USES Qt6::WebSockets Qt6::Widgets HEADERS
     <QAction> <QApplication> <QBoxLayout> <QButtonGroup> <QDialog> <QFormLayout> <QGridLayout> <QHeaderView> <QKeyEvent>

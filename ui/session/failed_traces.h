@@ -3,7 +3,7 @@
 // them when it ends. GUI thread.
 #pragma once
 
-#include "nodecore/client/node_inspection.h"
+#include "nodecore/protocol/answers/traces.h"
 
 #include <QList>
 #include <QObject>

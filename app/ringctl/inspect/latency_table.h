@@ -2,7 +2,7 @@
 // Collects the round-trip times that nodes measure on their links, and formats them as a matrix.
 #pragma once
 
-#include "nodecore/client/node_inspection.h"
+#include "nodecore/client/cluster_snapshot.h"
 
 #include <QJsonObject>
 #include <QMap>

@@ -16,7 +16,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/client/whole_value.h"
+#include "nodecore/protocol/whole_value.h"
 
 #include <QByteArray>
 #include <QJsonObject>

@@ -62,11 +62,7 @@ Parsed<ClientRangePage> rangePageFrom(const QJsonObject& object)
 
 Parsed<QList<ClientIndex>> indexesFrom(const QJsonObject& object)
 {
-    JsonReader reader(object, JsonSource::Answer);
-    QList<ClientIndex> indexes;
-    FieldReader fields(reader);
-    fields(range_word::indexes, indexes, {.most = wire::maxIndexDeclarations, .isRequired = true});
-    return finished(reader, std::move(indexes));
+    return requiredField<QList<ClientIndex>>(object, range_word::indexes, wire::maxIndexDeclarations);
 }
 
 QString pathOfIndex(const QByteArray& prefix)

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "nodecore/client/cluster_snapshot.h"
-#include "nodecore/client/node_inspection.h"
 
 #include <QJsonObject>
 

@@ -6,7 +6,7 @@
 // message delay.
 #pragma once
 
-#include "nodecore/client/node_inspection.h"
+#include "nodecore/protocol/answers/traces.h"
 
 #include <QJsonObject>
 

@@ -3,7 +3,8 @@
 
 #include "nodecore/engine/version/context_token.h"
 #include "nodecore/engine/version/metadata.h"
-#include "nodecore/protocol/words/actor_words.h"
+#include "nodecore/protocol/answers/fields.h"
+#include "nodecore/protocol/answers/members.h"
 #include "nodecore/protocol/words/feed_words.h"
 #include "nodecore/protocol/words/range_words.h"
 #include "nodecore/protocol/words/redis_words.h"
@@ -22,62 +23,38 @@ QString reasonOf(const QuorumReport::Missing& missing)
     return missing.reason == MissingReason::Refused ? missing.detail : textOf(missing.reason);
 }
 
-void writeFormerActors(JsonWriter& json, const MemberView& view)
-{
-    if (view.formerActors.empty())
-        return;
-    json.name(actor_word::formerActors);
-    json.beginArray();
-    for (const ActorId actor : view.formerActors)
-        json.hex(actor.value);
-    json.endArray();
-    if (view.forgottenActors > 0)
-        json.countField(actor_word::forgottenActors, view.forgottenActors);
-}
-
-void writeMember(JsonWriter& json, const MemberView& view)
+ClientMember listedMember(const MemberView& view)
 {
     const Member& member = view.member;
-    json.beginObject();
-    json.textField(field::name, member.name);
-    json.name(field::id);
-    json.hex(member.id.value);
-    json.name(field::actor);
-    json.hex(member.actor.value);
-    writeFormerActors(json, view);
-    json.textField(field::state, nameOf(member.state));
-    json.textField(field::http, member.httpAddress);
-    json.textField(field::peer, member.peerAddress);
-    json.textField(field::zone, member.zone);
-    json.name(field::capacity);
-    json.real(member.capacity);
-    json.textField("observed", nameOf(view.observed));
-    json.booleanField(field::reachable, view.reachable);
-    if (view.isAwaited)
-        json.booleanField(field::awaited, true);
-    json.booleanField(field::takesWrites, view.takesWrites);
-    if (!view.takesHints)
-        json.booleanField(field::takesHints, false);
-    if (member.isUnfilled)
-        json.booleanField(field::beingFilled, true);
-    if (!view.isVoter)
-        json.booleanField(strict_word::votes, false);
-    if (view.condition)
-        json.textField(store_word::condition, store_word::wordOf(*view.condition));
-    if (member.state == MemberState::Removed && member.mayGiveBack)
-        json.booleanField(field::mayGiveBack, true);
-    json.integerField(field::unreachableMs,
-                      std::chrono::duration_cast<std::chrono::milliseconds>(view.unreachableFor).count());
-    json.countField(field::tokens, member.tokens.size());
-    if (member.target)
-        json.countField(field::targetTokens, member.target->size());
-    json.integerField(field::primarySlots, view.primarySlots);
-    json.integerField(field::replicaSlots, view.replicaSlots);
-    json.countField(field::keys, view.keys);
-    json.name(field::requestsPerSecond);
-    json.real(view.requestsPerSecond);
-    json.textField(field::version, member.software);
-    json.endObject();
+    return {.name = member.name,
+            .id = member.id,
+            .actor = member.actor,
+            .state = member.state,
+            .httpAddress = member.httpAddress,
+            .peerAddress = member.peerAddress,
+            .zone = member.zone,
+            .capacity = member.capacity,
+            .reachable = view.reachable,
+            .isAwaited = view.isAwaited,
+            .takesWrites = view.takesWrites,
+            .takesHints = view.takesHints,
+            .isBeingFilled = member.isUnfilled,
+            .mayGiveBack = member.state == MemberState::Removed && member.mayGiveBack,
+            .unreachableMs =
+                std::chrono::duration_cast<std::chrono::milliseconds>(view.unreachableFor).count(),
+            .tokens = static_cast<int>(member.tokens.size()),
+            .primarySlots = view.primarySlots,
+            .replicaSlots = view.replicaSlots,
+            .keys = static_cast<qint64>(view.keys),
+            .requestsPerSecond = view.requestsPerSecond,
+            .version = member.software,
+            .formerActors = QList<ActorId>(view.formerActors.begin(), view.formerActors.end()),
+            .forgottenActors = static_cast<qint64>(view.forgottenActors),
+            .isVoter = view.isVoter,
+            .condition = view.condition ? QString(store_word::wordOf(*view.condition)) : QString(),
+            .observed = nameOf(view.observed),
+            .targetTokens =
+                member.target ? std::optional(static_cast<int>(member.target->size())) : std::nullopt};
 }
 
 } // namespace
@@ -212,11 +189,8 @@ void writeMembersInto(JsonWriter& json, const ClusterSight& cluster)
     if (const std::optional<QString> why = cluster.refusedByMembers())
         json.textField(field::refusedByMembers, *why);
     json.textField(field::availability, cluster.availability().sentence);
-    json.name(field::members);
-    json.beginArray();
-    for (const MemberView& member : view.members)
-        writeMember(json, member);
-    json.endArray();
+    json.arrayField(field::members, view.members,
+                    [&](const MemberView& member) { FieldWriter(json).write(listedMember(member)); });
 }
 
 } // namespace ringmaster

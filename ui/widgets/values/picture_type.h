@@ -3,7 +3,7 @@
 // Pure.
 #pragma once
 
-#include "nodecore/client/whole_value.h"
+#include "nodecore/protocol/whole_value.h"
 
 #include <QByteArray>
 

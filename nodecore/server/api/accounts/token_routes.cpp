@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for tokens. Users manage their own tokens, admins those of everybody.
+#include "nodecore/protocol/answers/accounts.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/server/api/accounts/account_bodies.h"
 #include "nodecore/server/api/accounts/account_routes.h"
@@ -17,13 +19,14 @@ bool mayManage(const Principal& client, const TokenRecord& token)
     return client.rights.permits(Permission::Administer) || token.user == client.user;
 }
 
-QJsonObject tokenJson(AccessTokenId id, const TokenRecord& token)
+QJsonObject tokenJson(AccessTokenId id, const TokenRecord& token, const QByteArray& secret = {})
 {
-    return {{field::id, id.toString()},
-            {field::user, token.userName},
-            {field::label, token.label},
-            {field::created, token.created.msSinceEpoch / msInSecond},
-            {field::expires, token.expires.msSinceEpoch / msInSecond}};
+    return answerJson(ClientToken{.id = id.toString(),
+                                  .user = token.userName,
+                                  .label = token.label,
+                                  .created = token.created.msSinceEpoch / msInSecond,
+                                  .expires = token.expires.msSinceEpoch / msInSecond,
+                                  .secret = QString::fromLatin1(secret)});
 }
 
 std::optional<HttpRefusal> refusalOfNewToken(const Principal& client, const TokenBody& body)
@@ -69,9 +72,7 @@ void createToken(AccessControl* const& access, ApiRequest& request, const HttpRe
         TokenRecord token = wanted;
         if (const UserRecord* owner = directory.user(token.userName); owner && token.user == UserId{})
             token.user = owner->id;
-        QJsonObject answer = tokenJson(id, token);
-        answer.insert(field::token, QString::fromLatin1(text));
-        return directory.addToken(id, token).transform([&answer] { return answer; });
+        return directory.addToken(id, token).transform([&] { return tokenJson(id, token, text); });
     };
     AccountChange(*access, request, reply, "token-created")
         .store(add, {{field::id, id.toString()},

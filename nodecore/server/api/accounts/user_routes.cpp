@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for users and their grants.
 #include "nodecore/base/json_document.h"
+#include "nodecore/protocol/answers/accounts.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/limit_words.h"
 #include "nodecore/server/api/accounts/account_bodies.h"
@@ -12,28 +14,17 @@ namespace ringmaster {
 
 namespace {
 
-QJsonArray grantsJson(const std::vector<PrefixGrant>& grants)
+QJsonObject userJson(const QString& name, const AccessRights& rights, bool hasPassword = false)
 {
-    QJsonArray array;
-    for (const PrefixGrant& grant : grants) {
-        QJsonObject object{{field::role, textOf(grant.role)}};
-        setBytesField(object, field::prefix, grant.prefix);
-        array += object;
-    }
-    return array;
-}
-
-QJsonObject rightsJson(const QString& name, const AccessRights& rights)
-{
-    return {
-        {field::user, name}, {field::role, textOf(rights.role)}, {field::grants, grantsJson(rights.grants)}};
+    ClientUser user{.user = name, .role = rights.role, .grants = {}, .hasPassword = hasPassword};
+    for (const PrefixGrant& grant : rights.grants)
+        user.grants.append({grant.prefix, grant.role});
+    return answerJson(user);
 }
 
 QJsonObject userJson(const QString& name, const UserRecord& record)
 {
-    QJsonObject object = rightsJson(name, record.rights);
-    object.insert(field::hasPassword, !record.passwordHash.isEmpty());
-    return object;
+    return userJson(name, record.rights, !record.passwordHash.isEmpty());
 }
 
 QString userNameIn(const ApiRequest& request)
@@ -43,7 +34,8 @@ QString userNameIn(const ApiRequest& request)
 
 void showCaller(const qsizetype& maxValueBytes, ApiRequest& request, const HttpReply& reply)
 {
-    QJsonObject caller = rightsJson(request.principal->name, request.principal->rights);
+    QJsonObject caller = userJson(request.principal->name, request.principal->rights);
+    caller.remove(field::hasPassword);
     caller.insert(field::maxValueBytes, static_cast<qint64>(maxValueBytes));
     reply.send(accountAnswer(caller));
 }
@@ -167,8 +159,9 @@ void putGrants(AccessControl* const& access, ApiRequest& request, const HttpRepl
     const auto set = [name, wanted = *grants](UserDirectory& directory) {
         return directory.setGrants(name, wanted);
     };
+    const QJsonValue listed = userJson(name, AccessRights{.grants = *grants}).value(field::grants);
     AccountChange(*access, request, reply, "grants-set")
-        .store(userAfter(name, set), {{field::name, name}, {field::grants, grantsJson(*grants)}});
+        .store(userAfter(name, set), {{field::name, name}, {field::grants, listed}});
 }
 
 // A prefix with a broken encoding is empty, which no grant may be.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that show the cluster as this node sees it.
+#include "nodecore/protocol/answers/members.h"
 #include "nodecore/protocol/route.h"
-#include "nodecore/protocol/words/field.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/node_json.h"
 
@@ -12,18 +12,13 @@ namespace {
 void showRing(const ClusterSight& cluster, const HttpReply& reply)
 {
     const HashRing& ring = cluster.ring();
-    JsonWriter json(64 * static_cast<qsizetype>(ring.tokens().size() + 4));
-    json.beginObject();
-    json.textField(field::partitioner, nameOf(cluster.config().partitioner));
-    json.integerField(field::slots, slotCount);
-    json.integerField(field::replicas, cluster.ring().replicas());
-    json.textField(field::digest, ring.digest());
-    json.objectsField(field::tokens, ring.tokens(), [&](const Token& token) {
-        json.integerField(field::slot, token.slot.value);
-        json.textField(field::node, cluster.nameOf(token.node));
-    });
-    json.endObject();
-    reply.send({.body = json.take()});
+    ClientRing answer{.partitioner = nameOf(cluster.config().partitioner),
+                      .replicas = ring.replicas(),
+                      .digest = ring.digest(),
+                      .tokens = {}};
+    for (const Token& token : ring.tokens())
+        answer.tokens.append({token.slot, cluster.nameOf(token.node)});
+    replyWithAnswer(reply, answer);
 }
 
 void showMembers(const ClusterSight& cluster, const HttpReply& reply)

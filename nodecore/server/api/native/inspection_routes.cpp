@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that look into this node's replica: hash trees, copies, tombstones, hot and large keys.
+#include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/engine/version/crdt/marks.h"
+#include "nodecore/engine/version/crdt/past.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/protocol/answers/replica.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/inspection_words.h"
 #include "nodecore/server/api/cursor.h"
-#include "nodecore/server/api/native/inspection_json.h"
 #include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
 
@@ -15,12 +20,153 @@ struct InspectionPorts {
     const ClusterSight& cluster;
 };
 
-template <class... Fields>
-void sendInspected(const InspectionPorts& ports, const HttpReply& reply, const Fields&... fields)
+qint64 wholeMsUp(Duration time)
+{
+    return std::chrono::ceil<std::chrono::milliseconds>(time).count();
+}
+
+QStringList namesOfNodes(const std::vector<NodeId>& nodes, const NodeNames& names)
+{
+    QStringList list;
+    for (const NodeId node : nodes)
+        list.append(names.nameOf(node));
+    return list;
+}
+
+ClientCopy heldVersions(const Result<SiblingSet>& set)
+{
+    ClientCopy copy;
+    if (!set) {
+        copy.error = set.error().message;
+        return copy;
+    }
+    for (const Sibling& sibling : set->siblings()) {
+        ClientSibling& shown = copy.siblings.emplaceBack();
+        shown.dot = sibling.dot.actor.toString() + u':' + QString::number(sibling.dot.counter);
+        shown.deleted = sibling.tombstone;
+        shown.bytes = sibling.value.size();
+        shown.contentType = sibling.tombstone ? QByteArray() : contentTypeIn(sibling.metadata);
+        shown.writtenMs = sibling.written.msSinceEpoch;
+        shown.expiresMs = expiryOf(sibling).value_or(WallTime{0}).msSinceEpoch;
+        // A dot names a plain version, but several joins can have one dot.
+        if (crdt::typeOfContent(contentTypeIn(sibling.metadata))) {
+            const VersionVector clock = crdt::wholeClockOf(sibling, *set);
+            for (const VersionVector::Entry& entry : clock.entries())
+                shown.clock.append({entry.actor.toString(), entry.counter});
+        }
+    }
+    const VersionVector clock = crdt::withMark(set->context(), crdt::Mark::None);
+    for (const VersionVector::Entry& entry : clock.entries())
+        copy.clock.insert(entry.actor.toString(), entry.counter);
+    return copy;
+}
+
+ClientCopy copyAnswer(const HeldCopy& held)
+{
+    ClientCopy copy = heldVersions(held.set);
+    copy.key = held.key.bytes();
+    copy.slot = held.slot;
+    copy.hash = QString::number(held.hash, 16).rightJustified(16, u'0');
+    return copy;
+}
+
+ClientNextPage nextPageAnswer(const std::optional<ObjectCursor>& next)
+{
+    if (!next)
+        return {.cursor = {}, .slot = slotCount};
+    return {.cursor = QString::fromLatin1(encodeCursor(*next)), .slot = next->slot.value};
+}
+
+ClientCopiesPage pageAnswer(const PageOfCopies& page)
+{
+    ClientCopiesPage answer{.copies = {}, .next = nextPageAnswer(page.next)};
+    for (const HeldCopy& copy : page.copies)
+        answer.copies.append(copyAnswer(copy));
+    return answer;
+}
+
+ClientLargestPage pageAnswer(const PageOfLargest& page)
+{
+    const auto listed = [](const std::vector<KeySize>& sizes) {
+        QList<ClientKeySize> list;
+        for (const KeySize& size : sizes)
+            list.append(
+                {size.key.bytes(), static_cast<qint64>(size.bytes), static_cast<qint64>(size.siblings)});
+        return list;
+    };
+    return {listed(page.byBytes), listed(page.bySiblings), nextPageAnswer(page.next)};
+}
+
+ClientReapState reapAnswer(const ReapState& state, const NodeNames& names)
+{
+    const auto progressAnswer = [&](const ReapProgress& progress) {
+        return ClientReapState::Progress{.stage = progress.stage,
+                                         .timeLeftMs = wholeMsUp(progress.timeLeft),
+                                         .afterMs = wholeMsUp(state.rules.after),
+                                         .quietMs = wholeMsUp(state.rules.quiet),
+                                         .notVoted = namesOfNodes(progress.notVoted, names)};
+    };
+    return {.copy = copyAnswer(state.copy),
+            .hinted = heldVersions(state.hinted),
+            .voters = namesOfNodes(state.voters, names),
+            .view = QString::fromUtf8(state.view),
+            .wouldVote = state.wouldVote.value_or(false),
+            .cannotVote = state.wouldVote ? QString() : state.wouldVote.error().message,
+            .progress = state.progress.transform(progressAnswer)};
+}
+
+template <class Answer>
+void writeFields(JsonWriter& json, const Answer& answer)
+{
+    FieldWriter fields(json);
+    Answer::fields(fields, answer);
+}
+
+void writeBranch(JsonWriter& json, const TreePath::Branch& branch)
+{
+    json.name(field::hash);
+    json.hex(branch.hash);
+    json.countField(field::objects, branch.objects);
+}
+
+void writeFields(JsonWriter& json, const TreePath& path)
+{
+    json.booleanField(field::reachable, path.reachesPeer);
+    writeBranch(json, path.root);
+    json.objectsField(field::levels, path.children, [&](const auto& children) {
+        json.objectsField(field::children, children,
+                          [&](const TreePath::Branch& child) { writeBranch(json, child); });
+    });
+}
+
+template <class Item, class WriteItem>
+void writeFrequent(JsonWriter& json, QLatin1StringView name, const FrequentItems<Item>& items,
+                   WriteItem writeItem)
+{
+    json.objectField(name, [&] {
+        json.countField(field::othersAtMost, items.othersAtMost);
+        json.objectsField(field::entries, items.entries, [&](const auto& entry) {
+            writeItem(entry.item);
+            json.countField(field::atLeast, entry.count - entry.error);
+            json.countField(field::atMost, entry.count);
+        });
+    });
+}
+
+void writeFields(JsonWriter& json, const HotSpots& spots)
+{
+    json.integerField(field::ms, wholeMsUp(spots.covered));
+    json.countField(field::requests, spots.keys.total);
+    writeFrequent(json, field::keys, spots.keys, [&](const Key& key) { writeKey(json, key); });
+    writeFrequent(json, field::slots, spots.slots,
+                  [&](Slot slot) { json.integerField(field::slot, slot.value); });
+}
+
+void sendInspected(const InspectionPorts& ports, const HttpReply& reply, const auto& answer)
 {
     replyWithObject(reply, [&](JsonWriter& json) {
         json.textField(field::node, ports.cluster.config().name);
-        writeFields(json, fields...);
+        writeFields(json, answer);
     });
 }
 
@@ -34,7 +180,7 @@ void sendInspectedPage(const InspectionPorts& ports, ApiRequest& request, const 
     list(*cursor, [ports, reply](const auto& page) {
         if (!page)
             return reply.fail(page.error());
-        sendInspected(ports, reply, *page);
+        sendInspected(ports, reply, pageAnswer(*page));
     });
 }
 
@@ -102,7 +248,7 @@ void listLargest(const InspectionPorts& ports, ApiRequest& request, const HttpRe
 
 void showReapState(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    sendInspected(ports, reply, ports.inspector.reapState(request.key), ports.cluster);
+    sendInspected(ports, reply, reapAnswer(ports.inspector.reapState(request.key), ports.cluster));
 }
 
 void showHotSpots(const InspectionPorts& ports, ApiRequest&, const HttpReply& reply)

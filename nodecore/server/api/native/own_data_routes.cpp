@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What this node itself holds: keys in conflict, the versions of a key, and where on the ring the keys lie.
 #include "nodecore/engine/version/seen.h"
+#include "nodecore/protocol/answers/replica.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
@@ -26,13 +27,12 @@ void sendConflicts(const HttpReply& reply, const Result<PageOfConflicts>& page)
 {
     if (!page)
         return reply.fail(page.error());
-    replyWithObject(reply, [&](JsonWriter& json) {
-        json.objectsField(field::conflicts, page->conflicts, [&](const Conflict& conflict) {
-            writeKey(json, conflict.key);
-            json.countField(field::siblings, conflict.siblings);
-        });
-        writeNextCursor(json, page->next);
-    });
+    ClientConflictsPage answer;
+    for (const Conflict& conflict : page->conflicts)
+        answer.conflicts.append({conflict.key.bytes(), static_cast<int>(conflict.siblings)});
+    if (page->next)
+        answer.nextCursor = QString::fromLatin1(encodeCursor(*page->next));
+    replyWithAnswer(reply, answer);
 }
 
 void listConflicts(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)

@@ -2,7 +2,7 @@
 // The figures of a node from two answers of its statistics.
 #pragma once
 
-#include "nodecore/client/node_inspection.h"
+#include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/protocol/history/node_figures.h"
 
 namespace ringmaster {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/client/whole_value.h"
+#include "nodecore/protocol/whole_value.h"
 
 #include "nodecore/protocol/content_type.h"
 
