@@ -76,4 +76,13 @@ ClientResult<T> parsedAnswer(const ClientResult<QJsonObject>& answer, Parsed<T> 
     });
 }
 
+// Returns a callback that passes parsedAnswer() to `done`.
+template <class T>
+ClientCallback<QJsonObject> parsedBy(Parsed<T> (*parse)(const QJsonObject&), ClientCallback<T> done)
+{
+    return [parse, done = std::move(done)](const ClientResult<QJsonObject>& answer) {
+        done(parsedAnswer(answer, parse));
+    };
+}
+
 } // namespace ringmaster

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // NodeClient: data of a single node.
-#include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/client/client_json.h"
 #include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"

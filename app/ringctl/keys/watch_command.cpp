@@ -4,7 +4,7 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/client/client_json.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/feed_words.h"
 

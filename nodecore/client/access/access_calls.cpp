@@ -9,9 +9,7 @@ using namespace Qt::StringLiterals;
 
 void askIdentity(NodeClient& client, QObject* context, ClientCallback<ClientUser> done)
 {
-    client.json(route::whoAmI, context, [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
-        done(parsedAnswer(answer, identityFrom));
-    });
+    client.json(route::whoAmI, context, parsedBy(identityFrom, std::move(done)));
 }
 
 void createToken(NodeClient& client, const TokenWish& wish, QObject* context,
@@ -22,10 +20,7 @@ void createToken(NodeClient& client, const TokenWish& wish, QObject* context,
         body.insert(field::user, wish.user);
     if (!wish.label.isEmpty())
         body.insert(field::label, wish.label);
-    client.post(route::tokens, body, context,
-                [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
-                    done(parsedAnswer(answer, newTokenFrom));
-                });
+    client.post(route::tokens, body, context, parsedBy(newTokenFrom, std::move(done)));
 }
 
 void revokeToken(NodeClient& client, const QString& id, QObject* context, ClientCallback<QJsonObject> done)

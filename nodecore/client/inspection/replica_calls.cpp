@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/inspection/replica_calls.h"
 
-#include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/client/client_json.h"
 #include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/route.h"
 

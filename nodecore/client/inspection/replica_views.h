@@ -8,6 +8,7 @@
 #include "nodecore/engine/storage/hash_tree.h"
 #include "nodecore/protocol/answers/replica.h"
 
+#include <algorithm>
 #include <array>
 
 namespace ringmaster {
@@ -26,7 +27,15 @@ struct ClientTreePath {
 };
 
 // Returns true if a merge with this copy discards the version: the copy has seen it, and holds it no more.
-bool hasSuperseded(const ClientCopy& copy, const QString& dot);
+inline bool hasSuperseded(const ClientCopy& copy, const QString& dot)
+{
+    const auto isThis = [&](const ClientSibling& sibling) { return sibling.dot == dot; };
+    ClientVersion reader;
+    reader.seen = copy.clock;
+    ClientVersion version;
+    version.dot = dot;
+    return hadSeen(reader, version) && std::none_of(copy.siblings.begin(), copy.siblings.end(), isThis);
+}
 
 struct ClientHotSpots {
     qint64 coveredMs = 0;

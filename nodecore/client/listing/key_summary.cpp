@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/listing/key_summary.h"
 
-#include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/client/client_json.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/route.h"

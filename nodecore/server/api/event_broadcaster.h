@@ -41,7 +41,6 @@ public:
                      QObject* parent = nullptr);
 
     bool isFull() const { return m_listeners.size() >= maxListeners; }
-    int listenerCount() const { return static_cast<int>(m_listeners.size()); }
     // mayListen: asked once a second; the socket is closed when it returns false. May be empty.
     void add(std::unique_ptr<WebSocket> socket, std::function<bool()> mayListen = {});
 

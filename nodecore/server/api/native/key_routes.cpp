@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that read and list keys.
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/listing_words.h"
@@ -11,8 +12,8 @@
 #include "nodecore/server/api/clock_json.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/native/key_calls.h"
-#include "nodecore/server/api/native/raw_answer.h"
 #include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/native/stored_type.h"
 #include "nodecore/server/api/node_json.h"
 #include "nodecore/server/api/secret_refusal.h"
 #include "nodecore/server/modify/shown_value.h"
@@ -47,6 +48,25 @@ void getValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
                        if (reply.isAwaited())
                            reply.send(readAnswer(result, key, with, ports));
                    });
+}
+
+// A value is a client's text. The policy gives it an origin of its own, without scripts, forms or requests.
+// context: of the read; it is the entity tag. noneMatch: the request's If-None-Match.
+void sendRaw(const HttpReply& reply, const Sibling& value, const QByteArray& context,
+             const QByteArray& noneMatch)
+{
+    const QByteArray tag = '"' + context + '"';
+    QByteArray fields = "ETag: " + tag +
+                        "\r\nCache-Control: private, no-cache\r\n"
+                        "Content-Security-Policy: sandbox; default-src 'none'\r\n"
+                        "Cross-Origin-Resource-Policy: same-origin\r\n"
+                        "X-Content-Type-Options: nosniff\r\n";
+    if (noneMatch == "*" || noneMatch == context || noneMatch.contains(tag))
+        return reply.send({.status = 304, .contentType = {}, .moreFields = fields});
+    const ContentLabel label = labelOf(contentTypeIn(value.metadata));
+    if (!label.coding.isEmpty())
+        fields += "Content-Encoding: " + label.coding + "\r\n";
+    reply.send({.contentType = label.type, .body = value.value, .moreFields = fields});
 }
 
 void getRaw(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)

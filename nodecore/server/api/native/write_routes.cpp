@@ -3,7 +3,6 @@
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/verb_words.h"
-#include "nodecore/server/api/expiry_field.h"
 #include "nodecore/server/api/native/key_calls.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/native/stored_type.h"
@@ -20,6 +19,21 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+// Returns the value for PutRequest::endsAt, or Malformed. With this field, a write keeps the exact expiry of
+// the value that it replaces. It is no parameter, because nodes of earlier releases refuse unknown
+// parameters, and ignore unknown fields.
+Result<std::optional<WallTime>> expiryFieldOf(const HttpRequest& request)
+{
+    const std::optional<QByteArrayView> field = request.field("X-Ring-Expires-Ms");
+    if (!field)
+        return std::nullopt;
+    if (const qint64 ms = field->toLongLong(); ms > 0)
+        return WallTime{ms};
+    return failure(
+        ErrorCode::Malformed,
+        QStringLiteral("X-Ring-Expires-Ms must be the expires_ms of a read. Nothing was written."));
+}
 
 struct WritePorts {
     KeyPorts common;
