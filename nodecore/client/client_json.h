@@ -7,6 +7,7 @@
 
 #include "nodecore/base/json_document.h"
 #include "nodecore/client/node_client.h"
+#include "nodecore/protocol/answers/versions.h"
 
 #include <QJsonArray>
 
@@ -41,6 +42,7 @@ Parsed<ClientKeysPage> keysPageFrom(const QJsonObject& object);
 // Returns the snapshot without tokens and statistics.
 Parsed<ClusterSnapshot> membersFrom(const QJsonObject& object);
 Parsed<ClientRing> ringFrom(const QJsonObject& object);
+Parsed<ClusterVersions> versionsFrom(const QJsonObject& object);
 Parsed<ClientStats> statsFrom(const QJsonObject& object);
 Parsed<ClientTrace> traceFrom(const QJsonObject& object);
 Parsed<QList<ClientTrace>> tracesFrom(const QJsonObject& object);

@@ -61,6 +61,11 @@ Parsed<ClientRing> ringFrom(const QJsonObject& object)
     return ring;
 }
 
+Parsed<ClusterVersions> versionsFrom(const QJsonObject& object)
+{
+    return answerFrom<ClusterVersions>(object);
+}
+
 ClientHealth healthFrom(int status, const QByteArray& body)
 {
     const auto object = objectFrom(body);

@@ -8,8 +8,8 @@
 #include "app/ringctl/cluster/security_report.h"
 #include "app/ringctl/cluster/store_report.h"
 #include "app/ringctl/parts/command.h"
-#include "nodecore/admin/rolling/cluster_versions.h"
 #include "nodecore/client/availability.h"
+#include "nodecore/client/client_json.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/protocol/answers/ring_change.h"
 

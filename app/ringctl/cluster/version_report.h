@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/ringctl/cluster/node_stats.h"
-#include "nodecore/admin/rolling/cluster_versions.h"
+#include "nodecore/client/client_json.h"
 
 namespace ringmaster::ctl {
 

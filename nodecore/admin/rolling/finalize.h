@@ -3,7 +3,7 @@
 // older nodes. Callbacks behave like those of NodeClient.
 #pragma once
 
-#include "nodecore/admin/rolling/cluster_versions.h"
+#include "nodecore/client/client_json.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/rolling/surveyor.h"
 
-#include "nodecore/admin/rolling/cluster_versions.h"
+#include "nodecore/client/client_json.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/route.h"

@@ -8,11 +8,8 @@ namespace ringmaster {
 
 namespace field {
 
-inline constexpr QLatin1StringView cannotFinalize("cannot_finalize");
-inline constexpr QLatin1StringView linkProtocol("link_protocol");
 inline constexpr QLatin1StringView newestProtocol("newest_protocol");
 inline constexpr QLatin1StringView oldestProtocol("oldest_protocol");
-inline constexpr QLatin1StringView processId("process_id");
 inline constexpr QLatin1StringView protocolInUse("protocol_in_use");
 
 } // namespace field

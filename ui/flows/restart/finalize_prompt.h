@@ -2,7 +2,7 @@
 // Asks the user, and then ends the way back of an upgrade.
 #pragma once
 
-#include "nodecore/admin/rolling/cluster_versions.h"
+#include "nodecore/client/client_json.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 // while there is nothing to say.
 #pragma once
 
-#include "nodecore/admin/rolling/cluster_versions.h"
+#include "nodecore/client/client_json.h"
 #include "ui/pages/page.h"
 #include "ui/pages/servers/job_banner.h"
 

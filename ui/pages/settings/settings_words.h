@@ -2,7 +2,7 @@
 // What the page Settings says about the nodes' features and versions. Pure functions.
 #pragma once
 
-#include "nodecore/admin/rolling/cluster_versions.h"
+#include "nodecore/client/client_json.h"
 #include "ui/theme/text_table.h"
 
 #include <QCoreApplication>

@@ -1,46 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/host/upgrade/upgrade_routes.h"
 
-#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/answers/fields.h"
+#include "nodecore/protocol/answers/versions.h"
 #include "nodecore/protocol/route.h"
-#include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster {
 
 namespace {
 
-void writeMemberProtocol(JsonWriter& json, const MemberProtocol& member)
-{
-    json.beginObject();
-    json.textField(field::name, member.name);
-    json.textField(field::version, member.software);
-    if (member.offer) {
-        json.integerField(field::oldestProtocol, member.offer->oldest);
-        json.integerField(field::newestProtocol, member.offer->newest);
-    }
-    if (member.link != 0)
-        json.integerField(field::linkProtocol, member.link);
-    json.endObject();
-}
-
 // The answer of all three routes.
 HttpAnswer versionsAnswer(const UpgradePorts& ports)
 {
     const std::vector<MemberProtocol> members = ports.protocol.members();
+    const Result<quint16> toFinalize = versionToFinalize(members);
+    ClusterVersions answer{.process = QString::number(ports.process, 16).rightJustified(16, u'0'),
+                           .inUse = ports.protocol.inUse(),
+                           .cannotFinalize = toFinalize ? QString() : toFinalize.error().message,
+                           .members = {},
+                           .node = ports.names.config().name};
+    for (const MemberProtocol& member : members) {
+        answer.members.append({.name = member.name,
+                               .program = member.software,
+                               .oldestProtocol = member.offer ? member.offer->oldest : 0,
+                               .newestProtocol = member.offer ? member.offer->newest : 0,
+                               .linkProtocol = member.link});
+    }
     JsonWriter json;
-    json.beginObject();
-    json.textField(field::node, ports.names.config().name);
-    json.name(field::processId);
-    json.hex(ports.process);
-    json.integerField(field::protocolInUse, ports.protocol.inUse());
-    if (const Result<quint16> version = versionToFinalize(members); !version)
-        json.textField(field::cannotFinalize, version.error().message);
-    json.name(field::members);
-    json.beginArray();
-    for (const MemberProtocol& member : members)
-        writeMemberProtocol(json, member);
-    json.endArray();
-    json.endObject();
+    FieldWriter(json).write(answer);
     return {.body = json.take()};
 }
 
