@@ -4,7 +4,7 @@
 #include "nodecore/admin/bulk/merging_record.h"
 #include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/client/access/user_rights.h"
+#include "nodecore/client/access/access_json.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/engine/storage/replica.h"

@@ -29,7 +29,6 @@ inline constexpr auto wordsOf<UserRole> = std::to_array<Word<UserRole>>({
 
 namespace ringmaster::field {
 
-inline constexpr QLatin1StringView created("created");
 inline constexpr QLatin1StringView disabled("disabled"); // in a 403: no role would be allowed
 inline constexpr QLatin1StringView exists("exists");
 inline constexpr QLatin1StringView expires("expires");

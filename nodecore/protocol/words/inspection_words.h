@@ -23,26 +23,12 @@ inline constexpr auto wordsOf<ReapStage> = std::to_array<Word<ReapStage>>({
 
 namespace ringmaster::field {
 
-inline constexpr QLatin1StringView afterMs("after_ms");
 inline constexpr QLatin1StringView atLeast("at_least");
 inline constexpr QLatin1StringView atMost("at_most");
-inline constexpr QLatin1StringView byBytes("by_bytes");
-inline constexpr QLatin1StringView bySiblings("by_siblings");
-inline constexpr QLatin1StringView cannotVote("cannot_vote");
 inline constexpr QLatin1StringView children("children");
-inline constexpr QLatin1StringView copies("copies");
-inline constexpr QLatin1StringView copy("copy");
 inline constexpr QLatin1StringView hash("hash");
-inline constexpr QLatin1StringView hinted("hinted");
 inline constexpr QLatin1StringView levels("levels");
-inline constexpr QLatin1StringView notVoted("not_voted");
 inline constexpr QLatin1StringView othersAtMost("others_at_most");
-inline constexpr QLatin1StringView progress("progress");
-inline constexpr QLatin1StringView quietMs("quiet_ms");
-inline constexpr QLatin1StringView stage("stage");
-inline constexpr QLatin1StringView view("view");
-inline constexpr QLatin1StringView voters("voters");
-inline constexpr QLatin1StringView wouldVote("would_vote");
 
 } // namespace ringmaster::field
 

@@ -15,7 +15,6 @@ inline constexpr QLatin1StringView reverse("reverse");
 inline constexpr QLatin1StringView items("items");
 inline constexpr QLatin1StringView count("count");
 inline constexpr QLatin1StringView indexes("indexes");
-inline constexpr QLatin1StringView prefix("prefix");
 inline constexpr QLatin1StringView keysOnly("keys_only");
 inline constexpr QLatin1StringView countOnly("count_only");
 inline constexpr QLatin1StringView indexedPrefixes("indexed_prefixes");

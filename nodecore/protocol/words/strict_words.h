@@ -8,7 +8,6 @@ namespace ringmaster::strict_word {
 
 inline constexpr QLatin1StringView prefixes("strict_prefixes");
 inline constexpr QLatin1StringView prefix("prefix");
-inline constexpr QLatin1StringView votes("votes");
 inline constexpr QLatin1StringView movingVotes("moving_votes");
 inline constexpr QLatin1StringView slotsServed("strict_slots");
 inline constexpr QLatin1StringView version("strict_version");

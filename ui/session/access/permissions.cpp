@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/access/permissions.h"
 
-#include "nodecore/client/access/user_rights.h"
+#include "nodecore/client/access/access_json.h"
 #include "nodecore/protocol/rights.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/cluster_source.h"
