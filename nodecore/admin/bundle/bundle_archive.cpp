@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bundle/bundle_archive.h"
 
-#include "nodecore/admin/bundle/gzip_writer.h"
+#include "nodecore/io/files/durable_file.h"
 #include "nodecore/io/os/elf_file.h"
 
 #include <QFile>
@@ -9,7 +9,11 @@
 
 #include <archive.h>
 #include <archive_entry.h>
+#include <deque>
+#include <future>
+#include <libdeflate.h>
 #include <memory>
+#include <thread>
 #include <zlib.h>
 
 namespace ringmaster {
@@ -17,6 +21,80 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+// Compresses a stream on all cores. Each piece of 4 MiB becomes a gzip member of its own, and every reader of
+// gzip joins the members (RFC 1952, section 2.2). The bytes do not depend on the number of cores.
+class GzipPieceWriter {
+public:
+    // The file must be open, and outlive the writer. level: of libdeflate, from 1 to 12.
+    GzipPieceWriter(FileReplacement& file, int level)
+        : m_file(file)
+        , m_level(level)
+    {}
+
+    [[nodiscard]] bool write(QByteArrayView bytes);
+    [[nodiscard]] bool finish();
+
+private:
+    void startPiece();
+    bool writeUntil(size_t piecesLeft);
+
+    FileReplacement& m_file;
+    int m_level;
+    QByteArray m_unpacked;
+    std::deque<std::future<QByteArray>> m_pieces;
+};
+
+constexpr qsizetype gzipPieceBytes = qsizetype{4} * 1024 * 1024;
+
+// Returns no bytes if there is no memory.
+QByteArray gzipMember(const QByteArray& bytes, int level)
+{
+    const std::unique_ptr<libdeflate_compressor, decltype(&libdeflate_free_compressor)> compressor(
+        libdeflate_alloc_compressor(level), &libdeflate_free_compressor);
+    if (!compressor)
+        return {};
+    const auto size = static_cast<size_t>(bytes.size());
+    const size_t room = libdeflate_gzip_compress_bound(compressor.get(), size);
+    QByteArray packed(static_cast<qsizetype>(room), Qt::Uninitialized);
+    packed.truncate(static_cast<qsizetype>(
+        libdeflate_gzip_compress(compressor.get(), bytes.constData(), size, packed.data(), room)));
+    return packed;
+}
+
+bool GzipPieceWriter::write(QByteArrayView bytes)
+{
+    m_unpacked.append(bytes);
+    while (m_unpacked.size() >= gzipPieceBytes) {
+        if (!writeUntil(std::max(1U, std::thread::hardware_concurrency()) - 1))
+            return false;
+        startPiece();
+    }
+    return true;
+}
+
+bool GzipPieceWriter::finish()
+{
+    startPiece();
+    return writeUntil(0);
+}
+
+void GzipPieceWriter::startPiece()
+{
+    m_pieces.push_back(std::async(std::launch::async, gzipMember, m_unpacked.left(gzipPieceBytes), m_level));
+    m_unpacked.remove(0, gzipPieceBytes);
+}
+
+bool GzipPieceWriter::writeUntil(size_t piecesLeft)
+{
+    while (m_pieces.size() > piecesLeft) {
+        const QByteArray packed = m_pieces.front().get();
+        m_pieces.pop_front();
+        if (packed.isEmpty() || !m_file.write(packed))
+            return false;
+    }
+    return true;
+}
 
 constexpr qint64 largestUnpackedBundle = qint64{4} * 1024 * 1024 * 1024;
 constexpr qsizetype mostBundleFiles = 10000;

@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/foreign_file.h"
 
-#include "nodecore/admin/bulk/files/binary_guess.h"
-#include "nodecore/admin/bulk/files/redis_command_guess.h"
+#include "nodecore/admin/bulk/files/row_splitter.h"
 
+#include <QByteArrayList>
+#include <QByteArrayView>
 #include <QFileInfo>
 #include <QRegularExpression>
+#include <QStringConverter>
 
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
 #include <string_view>
 
 namespace ringmaster {
@@ -14,6 +20,125 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+enum class RedisCommandGuess : std::uint8_t {
+    NoCommands,
+    Commands,
+    CommandsOrTable, // Every command has the same separator outside its quotes: "SET MENU A,12.50".
+};
+
+// The commands that fill a database, each with its least number of arguments.
+bool beginsWithRedisCommand(const QByteArray& line)
+{
+    static const QRegularExpression command(
+        uR"(\A *((MULTI|EXEC|FLUSHDB|FLUSHALL)( +A?SYNC)? *\z|SELECT +\d+ *\z|)"
+        R"((AUTH|DEL|UNLINK|INCR|DECR|PERSIST) +\S|)"
+        R"((M?SET(NX)?|P?SETEX|SETBIT|SETRANGE|APPEND|INCRBY(FLOAT)?|DECRBY|P?EXPIRE(AT)?|RESTORE|HM?SET|HSETNX|)"
+        R"(HINCRBY|HDEL|SADD|SREM|[LR]PUSH|ZADD|ZINCRBY|XADD|PFADD|GEOADD|(JSON|FT|TS|BF)\.[A-Z]+) +\S+ +\S))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return QString::fromLatin1(line).contains(command);
+}
+
+// Returns the line without the text in quotes; nothing if a quote stays open.
+std::optional<QByteArray> outsideQuotes(const QByteArray& line)
+{
+    QByteArray outside;
+    char quote = 0;
+    for (qsizetype at = 0; at < line.size(); ++at) {
+        const char c = line[at];
+        const bool opens = c == '"' || (c == '\'' && outside.endsWith(' ')); // "men's" has an apostrophe
+        if (quote == 0 && opens)
+            quote = c;
+        else if (quote == 0)
+            outside += c;
+        else if (c == '\\')
+            ++at;
+        else if (c == quote)
+            quote = 0;
+    }
+    return quote == 0 ? std::optional(outside) : std::nullopt;
+}
+
+// Tells a list of inline Redis commands, such as "SET greeting hello", from a table. Pure.
+RedisCommandGuess guessRedisCommands(QByteArrayView sample)
+{
+    QByteArray separators = ",;\t|";
+    qsizetype commands = 0;
+    qsizetype others = 0;
+    for (const QByteArray& line : sample.toByteArray().replace('\r', '\n').split('\n')) {
+        if (line.trimmed().isEmpty() || (line.startsWith('#') && !line.contains('"')))
+            continue;
+        const std::optional<QByteArray> outside =
+            beginsWithRedisCommand(line) ? outsideQuotes(line) : std::nullopt;
+        if (outside) {
+            ++commands;
+            // The sample may end before the last line's separator.
+            if (commands == 1 || !sample.endsWith(line))
+                separators.removeIf([&outside](char separator) { return !outside->contains(separator); });
+        } else if (commands == 0) {
+            return RedisCommandGuess::NoCommands;
+        } else {
+            ++others;
+        }
+    }
+    if (commands <= others)
+        return RedisCommandGuess::NoCommands;
+    return separators.isEmpty() ? RedisCommandGuess::Commands : RedisCommandGuess::CommandsOrTable;
+}
+
+// True for control codes, except those of text: tabs, line ends, the escape of colour codes, and the end mark
+// of DOS.
+bool isBinaryCode(uchar code)
+{
+    return code < ' ' && !QByteArrayView("\t\n\r\x1b\x1a").contains(static_cast<char>(code));
+}
+
+// A tenth of random bytes are control codes. Text that is damaged later on still has a clean beginning.
+bool beginsBinary(QByteArrayView sample)
+{
+    constexpr qsizetype beginningBytes = 512;
+    constexpr qsizetype mostBytesPerCode = 50;
+    const QByteArrayView beginning = sample.first(std::min(sample.size(), beginningBytes));
+    const auto codes = std::ranges::count_if(beginning, isBinaryCode);
+    return codes * mostBytesPerCode > beginning.size() && !QStringConverter::encodingForData(sample);
+}
+
+// True if two thirds of the rows have as many cells as the first, or nine tenths as many as each other. A row
+// needs at least two cells.
+bool hasRegularRows(PendingBytes text, const CsvDialect& dialect)
+{
+    RowSplitter splitter;
+    std::map<qsizetype, qsizetype> rowsOfWidth;
+    qsizetype rows = 0;
+    qsizetype firstWidth = 0;
+    while (const std::optional<TableRow> row = splitter.next(text, dialect)) {
+        if (rows == 0)
+            firstWidth = row->cells.size();
+        ++rowsOfWidth[row->cells.size()];
+        ++rows;
+    }
+    if (rows == 0) // The first row is longer than the sample.
+        return text.view().contains(dialect.separator);
+    const auto usual =
+        std::ranges::max_element(rowsOfWidth, {}, [](const auto& each) { return each.second; });
+    const bool areAlmostAllAlike = usual->first > 1 && usual->second * 10 >= rows * 9;
+    return areAlmostAllAlike || (firstWidth > 1 && rowsOfWidth[firstWidth] * 3 >= rows * 2);
+}
+
+// Tells a binary file from a table whose cells are binary. Pure.
+// True if the file's first bytes are no text, and no separator cuts them into regular rows.
+bool isBinaryWithoutRows(QByteArrayView sample, bool isWholeFile)
+{
+    if (!beginsBinary(sample) || sample.startsWith("{\"") || sample.startsWith("sep="))
+        return false;
+    PendingBytes text;
+    text.append(sample);
+    text.flow = isWholeFile ? PendingBytes::Flow::Ended : PendingBytes::Flow::Running;
+    return !hasRegularRows(text, {.separator = '\t', .hasQuotes = false}) &&
+           std::ranges::none_of(QByteArrayView(",;\t|"), [&text](char separator) {
+               return hasRegularRows(text, {.separator = separator});
+           });
+}
 
 struct FileBeginning {
     QByteArrayView bytes;

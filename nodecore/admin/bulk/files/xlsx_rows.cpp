@@ -2,21 +2,96 @@
 #include "nodecore/admin/bulk/files/xlsx_rows.h"
 
 #include "nodecore/admin/bulk/files/column_names.h"
-#include "nodecore/admin/bulk/files/merged_cells.h"
 #include "nodecore/admin/bulk/files/packing.h"
+#include "nodecore/admin/bulk/files/pending_bytes.h"
+#include "nodecore/admin/bulk/files/record_source.h"
 #include "nodecore/admin/bulk/files/scratch_file.h"
 #include "nodecore/admin/bulk/files/xlsx_cell.h"
 #include "nodecore/admin/bulk/files/xlsx_part.h"
 
 #include <QRegularExpression>
 
+#include <algorithm>
+#include <functional>
+#include <map>
 #include <unistd.h>
+#include <vector>
 
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+// The merged cells of a sheet. A workbook stores such a cell's value only at its top left, and names the
+// ranges after the last row.
+class MergedCells {
+public:
+    explicit MergedCells(std::vector<CellRange> ranges = {});
+
+    // Gives the row what is merged into it from above, in the first column of each range, and sets
+    // row.merged. A row with nothing of its own stays blank. Returns false if the row becomes too large.
+    // REQUIRES: rows come in their order.
+    [[nodiscard]] bool complete(TableRow& row);
+
+private:
+    struct Open {
+        CellRange range;
+        QByteArray value;
+    };
+    void advanceTo(const TableRow& row);
+
+    std::vector<CellRange> m_waiting; // the next to begin is the last
+    std::map<qsizetype, Open> m_open; // by the first column
+};
+
+MergedCells::MergedCells(std::vector<CellRange> ranges)
+    : m_waiting(std::move(ranges))
+{
+    std::ranges::sort(m_waiting, std::greater(), &CellRange::firstLine);
+}
+
+void MergedCells::advanceTo(const TableRow& row)
+{
+    for (; !m_waiting.empty() && m_waiting.back().firstLine <= row.line; m_waiting.pop_back()) {
+        const CellRange& range = m_waiting.back();
+        m_open[range.firstColumn] = {range, range.firstLine == row.line ? row.cells.value(range.firstColumn)
+                                                                        : QByteArray()};
+    }
+    // Ranges overlap only in a damaged workbook. The left one wins.
+    qsizetype lastCovered = -1;
+    for (auto open = m_open.begin(); open != m_open.end();) {
+        const CellRange& range = open->second.range;
+        const bool stays = range.lastLine >= row.line && range.firstColumn > lastCovered;
+        lastCovered = stays ? range.lastColumn : lastCovered;
+        open = stays ? std::next(open) : m_open.erase(open);
+    }
+}
+
+bool MergedCells::complete(TableRow& row)
+{
+    advanceTo(row);
+    qsizetype bytes = 0;
+    for (const auto& [first, open] : m_open) {
+        // LibreOffice keeps what the covered cells held before the merge, but shows none of it.
+        const qsizetype end = std::min(open.range.lastColumn + 1, row.cells.size());
+        for (qsizetype column = open.range.firstLine == row.line ? first + 1 : first; column < end; ++column)
+            row.cells[column].clear();
+        bytes += open.value.size();
+    }
+    while (!row.cells.isEmpty() && row.cells.last().isEmpty())
+        row.cells.removeLast();
+    if (!row.cells.isEmpty()) {
+        for (const auto& [first, open] : m_open) {
+            if (open.value.isEmpty())
+                continue;
+            row.cells.resize(std::max(row.cells.size(), first + 1));
+            row.cells[first] = open.value;
+            row.merged.append(open.range);
+        }
+    }
+    return bytes <= maxRecordBytes;
+}
 
 constexpr qsizetype mostSheetColumns = 16'384;
 constexpr qsizetype mostWorkbookEntries = 100'000; // sheets, formats, styles
