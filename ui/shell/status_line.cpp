@@ -3,20 +3,43 @@
 
 #include "ui/session/health/health_watch.h"
 #include "ui/session/words.h"
-#include "ui/shell/whole_sentences.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/nodes/node_marks.h"
 #include "ui/widgets/ring/ring_words.h"
 
+#include <QFontMetrics>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
+#include <QRegularExpression>
+#include <QString>
 
 #include <algorithm>
 
 namespace ringmaster {
+
 namespace {
+
+// Shortens a text by leaving out sentences, never a part of one.
+// Returns as many of the first sentences as fit into so many wrapped lines; nothing if the first is too long.
+QString sentencesThatFit(const QString& text, const QFontMetrics& metrics, int width, int lines)
+{
+    // QTextBoundaryFinder sees no end before a sentence that begins with a name such as "n2".
+    static const QRegularExpression sentenceEnd(QStringLiteral(R"([.!?](?=\s)|\S(?=\n|$))"));
+    const QRect room(0, 0, width, lines * metrics.height() + metrics.height() / 2);
+    QString fitting;
+    for (const QRegularExpressionMatch& end : sentenceEnd.globalMatch(text)) {
+        const QString longer = text.left(end.capturedEnd());
+        if (longer.size() > width * lines) // too long to be worth measuring
+            break;
+        const QRect needed = metrics.boundingRect(room, Qt::TextWordWrap, longer);
+        if (needed.width() > room.width() || needed.height() > room.height())
+            break;
+        fitting = longer;
+    }
+    return fitting;
+}
 
 constexpr int statusHeight = 32;
 constexpr int usualStatusLines = 2;

@@ -3,6 +3,8 @@
 
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/client/key_edit.h"
+#include "nodecore/client/rewrite.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/session.h"
 #include "ui/session/strict_sides.h"
@@ -11,9 +13,9 @@
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/clocks/copy_clocks.h"
+#include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/editor/changed_prompt.h"
-#include "ui/widgets/editor/edit_command.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/undo_prompt.h"
 #include "ui/widgets/updates/choice_row.h"
@@ -28,6 +30,34 @@
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+// The commands of ringctl that save an edit.
+// timeLeft: of the opened version. A value that is long or no plain text is read from a file named VALUE.
+QString commandOf(const KeyEdit& edit, std::chrono::seconds timeLeft, ClusterSource& source)
+{
+    constexpr qsizetype longestArgument = 2000;
+    const QStringList replacing{u"--context"_s, QString::fromLatin1(edit.opened.context)};
+    QStringList put{u"put"_s};
+    put += edit.newName || edit.opened.siblings.isEmpty() ? QStringList{u"--if-absent"_s} : replacing;
+    if (const std::chrono::seconds ttl = edit.ttl.value_or(timeLeft); ttl.count() > 0)
+        put << u"--ttl"_s << u"%1s"_s.arg(ttl.count());
+    if (const QByteArray type = edit.contentType.value_or(keptValueOf(edit.opened.siblings).contentType);
+        !type.isEmpty())
+        put << u"--content-type"_s << QString::fromLatin1(type);
+    const bool isArgument = edit.value.size() <= longestArgument && edit.value != "-" &&
+                            visibleLines(textFromUtf8(edit.value)).toUtf8() == edit.value;
+    put += keyArguments(edit.newName.value_or(edit.key).bytes(),
+                        {isArgument ? textFromUtf8(edit.value) : u"-"_s});
+    QString script = ringctlLine(source, put) + (isArgument ? QString() : u" < VALUE"_s);
+    if (edit.newName)
+        script += u" &&\n"_s +
+                  ringctlLine(source, QStringList{u"delete"_s} + replacing + keyArguments(edit.key.bytes()));
+    return script;
+}
+
+} // namespace
 
 KeyEditor::KeyEditor(Session& session, const Theme& theme, QWidget* parent)
     : QWidget(parent)

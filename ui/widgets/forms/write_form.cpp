@@ -5,25 +5,58 @@
 #include "nodecore/client/merging_value.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/cluster_source.h"
+#include "ui/session/key_value_port.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/theme/accessibility.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/forms/request_button.h"
+#include "ui/widgets/forms/value_edit.h"
 #include "ui/widgets/forms/value_file_link.h"
-#include "ui/widgets/forms/write_command.h"
 #include "ui/widgets/updates/update_order.h"
 
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScopedValueRollback>
+#include <QStringList>
 
 namespace ringmaster {
+
 namespace {
+
+// The command of ringctl that makes the write of the Write form.
+// value: stands for the order's bytes, and says where they come from. options: further options of "put".
+QString writeCommand(const WriteOrder& order, const ValueEdit::Content& value, const QStringList& options,
+                     ClusterSource& source)
+{
+    QStringList put = QStringList{QStringLiteral("put")} + options;
+    if (!order.context.isEmpty())
+        put << QStringLiteral("--context") << QString::fromLatin1(order.context);
+    if (order.ifAbsent)
+        put << QStringLiteral("--if-absent");
+    if (!order.value.contentType.isEmpty())
+        put << QStringLiteral("--content-type") << QString::fromLatin1(order.value.contentType);
+    if (order.value.ttl.count() > 0)
+        put << QStringLiteral("--ttl") << QStringLiteral("%1s").arg(order.value.ttl.count());
+    const QString dash = QStringLiteral("-");
+    if (value.label.isEmpty() && value.bytes != "-" && !value.bytes.contains('\0'))
+        return ringctlLine(source, put + keyArguments(order.key.bytes(), {textFromUtf8(value.bytes)}));
+    const QString fromInput = ringctlLine(source, put + keyArguments(order.key.bytes(), {dash}));
+    if (!value.path.isEmpty())
+        return QStringLiteral("%1 < '%2'")
+            .arg(fromInput, QString(value.path).replace(u'\'', QStringLiteral("'\\''")));
+    if (value.label.isEmpty())
+        return QStringLiteral("echo %1 | base64 -d | %2")
+            .arg(QString::fromLatin1(value.bytes.toBase64()), fromInput);
+    const QStringList get{QStringLiteral("get"), QStringLiteral("--raw")};
+    return QStringLiteral("%1 | %2").arg(ringctlLine(source, get + keyArguments(order.key.bytes())),
+                                         fromInput);
+}
 
 constexpr std::chrono::milliseconds typingPause{300};
 constexpr int mostClockLetters = 4 * 1024 * 1024; // a pasted context may be long

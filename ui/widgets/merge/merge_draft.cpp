@@ -4,9 +4,10 @@
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/merge/json_spacing.h"
 #include "nodecore/client/merge/line_merge.h"
+#include "nodecore/client/merge/merge_part.h"
 #include "nodecore/client/rewrite.h"
 #include "ui/session/words.h"
-#include "ui/widgets/merge/json_style.h"
+#include "ui/widgets/values/editable_text.h"
 #include "ui/widgets/values/picture_type.h"
 #include "ui/widgets/values/value_text.h"
 
@@ -15,6 +16,44 @@
 namespace ringmaster {
 
 namespace {
+
+constexpr qsizetype longestIndentStep = 8;
+
+QByteArray indentationOf(const QByteArray& line)
+{
+    return line.left(line.indexOf(line.trimmed()));
+}
+
+QByteArray indentedLike(const QByteArray& compact, const QByteArray& model)
+{
+    const QByteArray step = indentationOf(model.split('\n').at(1)).left(longestIndentStep);
+    QByteArrayList lines = indentedWithin(compact, EditableText::mostBytes).value_or(compact).split('\n');
+    for (QByteArray& line : lines)
+        line = step.repeated(indentationOf(line).size() / 2) + line.trimmed();
+    return lines.join(model.contains("\r\n") ? "\r\n" : "\n");
+}
+
+QByteArray spacedLike(const QByteArray& compact, const QByteArray& model)
+{
+    const std::optional<EditableText> style = EditableText::of(model, EditForm::Json);
+    return style ? style->valueOf(textFromUtf8(compact)).value_or(compact) : compact;
+}
+
+// Gives merged JSON the blanks and line ends of the versions that it was made of. Pure.
+// Keeps any layout if merging by lines gives the same tokens. Otherwise follows the last version: compact,
+// spaced, or indented by its step. REQUIRES: `compact` and the versions are valid JSON.
+QByteArray inStyleOf(const QByteArray& compact, const PartContent& ancestor, const QByteArrayList& versions)
+{
+    const LineParts lines = splitLines(ancestor, versions);
+    QList<PartContent> proposals;
+    for (const MergePart& part : lines.parts)
+        proposals.append(part.proposal);
+    if (const QByteArray byLines = joinLines(proposals, lines.lineEnd); compactJson(byLines) == compact)
+        return byLines;
+    const QByteArray model = versions.last().trimmed();
+    return (model.contains('\n') ? indentedLike(compact, model) : spacedLike(compact, model)) +
+           versions.last().sliced(versions.last().lastIndexOf(model.back()) + 1);
+}
 
 constexpr qsizetype longestTypedPart = 16 * 1024;
 

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/charts/chart_canvas.h"
 
-#include "ui/pages/dashboard/charts/chart_marks.h"
+#include "ui/pages/dashboard/figures/figure_points.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/theme/theme.h"
 
 #include <QCategoryAxis>
 #include <QChart>
 #include <QGraphicsLayout>
 #include <QLineSeries>
 #include <QMouseEvent>
+#include <QPainter>
+#include <QSet>
 #include <QValueAxis>
 
 #include <algorithm>
@@ -18,6 +21,77 @@
 namespace ringmaster {
 
 namespace {
+
+inline constexpr int chartMarkHeight = 24; // above the plot
+
+constexpr double markSignSize = 9;
+constexpr double markGap = 4;
+constexpr double markLineHeight = 16;
+
+double xOfMark(const ChartMark& mark, const QRectF& plot, TimeSpan span)
+{
+    const auto length = static_cast<double>(std::max<qint64>(span.length(), 1));
+    return plot.left() + (static_cast<double>(mark.atMs - span.fromMs) / length * plot.width());
+}
+
+// Returns the wider of the free stretches at both sides of the sign.
+QRectF roomBeside(const QRectF& sign, const QList<QRectF>& taken, double width)
+{
+    double left = 0;
+    double right = width;
+    for (const QRectF& other : taken) {
+        if (other.right() <= sign.left())
+            left = std::max(left, other.right() + (2 * markGap));
+        else if (other.left() >= sign.right())
+            right = std::min(right, other.left() - (2 * markGap));
+    }
+    if (sign.left() - left > right - sign.right())
+        return {left, 0, sign.left() - markGap - left, markLineHeight};
+    return {sign.right() + markGap, 0, right - sign.right() - markGap, markLineHeight};
+}
+
+// Draws where findings began: a dashed line through the chart, and above it a sign and the finding's title.
+// marks: the gravest first. A later one has no sign or no title where the earlier ones leave no room.
+void paintChartMarks(QPainter& painter, const QList<ChartMark>& marks, const QRectF& plot, TimeSpan span,
+                     const Theme& theme)
+{
+    const Palette& palette = theme.palette();
+    QList<QRectF> taken;
+    QSet<int> lines; // by their x
+    painter.setFont(theme.font(FontRole::Secondary));
+    for (const ChartMark& mark : marks) {
+        const int x = static_cast<int>(xOfMark(mark, plot, span));
+        painter.setPen(QPen(palette.faint, 1, Qt::DashLine));
+        if (!lines.contains(x))
+            painter.drawLine(QPointF(x + 0.5, markLineHeight), QPointF(x + 0.5, plot.bottom()));
+        lines.insert(x);
+        QRectF sign(0, 0, markSignSize, markSignSize);
+        sign.moveCenter({x + 0.5, markLineHeight / 2});
+        if (std::ranges::any_of(taken, [&](const QRectF& other) { return other.intersects(sign); }))
+            continue;
+        drawHealth(painter, sign, mark.sign, palette);
+        const QRectF room = roomBeside(sign, taken, plot.right());
+        const QString title =
+            painter.fontMetrics().elidedText(mark.title, Qt::ElideRight, static_cast<int>(room.width()));
+        QRectF words;
+        painter.setPen(palette.secondary);
+        if (taken.isEmpty() || title == mark.title)
+            painter.drawText(room, room.left() < sign.left() ? Qt::AlignRight : Qt::AlignLeft, title, &words);
+        taken.append(sign | words);
+    }
+}
+
+// Returns the titles of the marks near x, one in each line.
+QString markTitlesAt(double x, const QList<ChartMark>& marks, const QRectF& plot, TimeSpan span)
+{
+    QStringList titles;
+    for (const ChartMark& mark : marks) {
+        if (std::abs(xOfMark(mark, plot, span) - x) <= markSignSize)
+            titles.append(mark.title);
+    }
+    titles.removeDuplicates();
+    return titles.join(u'\n');
+}
 
 constexpr int marginBelow = 9; // more than half a label
 constexpr double absenceBandHeight = 4;
