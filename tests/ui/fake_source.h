@@ -14,7 +14,6 @@ public:
     QString problem() const override { return nowProblem; }
     QString place() const override { return QStringLiteral("clusters/demo"); }
     const ClusterSnapshot& snapshot() const override { return nowSnapshot; }
-    qint64 snapshotAgeMs() const override { return 0; }
     QList<ProcessStatus> processes() const override { return nowProcesses; }
     ClusterHealth nowHealth;
     bool managesProcesses() const override { return manages; }

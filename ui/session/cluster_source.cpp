@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/cluster_source.h"
 
-#include "ui/session/health/manager_view.h"
+#include "nodecore/admin/health/health_check.h"
 
 #include <algorithm>
 
@@ -54,10 +54,7 @@ QUrl ClusterSource::addressOf(const QString& member) const
 void ClusterSource::checkHealth(const QList<Finding>& earlier, QObject* context,
                                 std::function<void(ClusterHealth)> done)
 {
-    // In a split, client() has only the nodes of one side.
-    m_allLocalNodes.setNodes(localUrlsOf(*this));
-    ringmaster::checkHealth(isLocal() ? m_allLocalNodes : client(), managerViewOf(*this), earlier, context,
-                            std::move(done));
+    ringmaster::checkHealth(client(), {}, earlier, context, std::move(done));
 }
 
 QList<ProcessStatus> ClusterSource::processes() const

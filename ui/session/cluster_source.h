@@ -9,6 +9,7 @@
 #include "ui/session/background_reads.h"
 #include "ui/session/key_value_port.h"
 
+#include <QElapsedTimer>
 #include <QObject>
 
 #include <memory>
@@ -48,7 +49,7 @@ public:
     virtual QString place() const = 0;   // the folder or address, for people
 
     virtual const ClusterSnapshot& snapshot() const = 0;
-    virtual qint64 snapshotAgeMs() const = 0;
+    qint64 snapshotAgeMs() const { return m_sinceSnapshot.isValid() ? m_sinceSnapshot.elapsed() : 0; }
     virtual QList<ProcessStatus> processes() const; // none is Running; empty unless managesProcesses()
     // The window can start and stop the nodes, on this machine or on servers.
     virtual bool managesProcesses() const = 0;
@@ -116,10 +117,11 @@ protected:
     virtual NodeProcesses* nodeProcesses() const { return nullptr; }
     // Where clientOf() sends its requests; invalid if there is no such member.
     virtual QUrl addressOf(const QString& member) const;
+    void noteNewSnapshot() { m_sinceSnapshot.start(); }
 
 private:
     MemberClients m_clients;
-    NodeClient m_allLocalNodes{{}};
+    QElapsedTimer m_sinceSnapshot;
     BackgroundReads m_backgroundReads;
 };
 

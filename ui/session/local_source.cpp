@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/local_source.h"
 
+#include "nodecore/admin/health/health_check.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/fresh_start.h"
 #include "nodecore/admin/launch/local/node_services.h"
@@ -32,9 +33,16 @@ LocalSource::LocalSource(LocalClusterSpec spec, QObject* parent)
 
 LocalSource::~LocalSource() = default;
 
-qint64 LocalSource::snapshotAgeMs() const
+// In a split, client() has only the nodes of one side, so the check asks all nodes.
+void LocalSource::checkHealth(const QList<Finding>& earlier, QObject* context,
+                              std::function<void(ClusterHealth)> done)
 {
-    return m_sinceSnapshot.isValid() ? m_sinceSnapshot.elapsed() : 0;
+    QList<QUrl> urls;
+    for (const ProcessStatus& process : processes())
+        urls.append(QUrl(QStringLiteral("http://") + process.httpAddress));
+    m_allNodes.setNodes(urls);
+    ringmaster::checkHealth(m_allNodes, {.localProcesses = localProcessesIn(place())}, earlier, context,
+                            std::move(done));
 }
 
 NodeSettings LocalSource::settings() const
@@ -143,7 +151,7 @@ void LocalSource::follow()
     m_survey = std::make_unique<LiveSurvey>(m_cluster->urls());
     m_client.setNodes(m_cluster->urls());
     connect(m_survey.get(), &LiveSurvey::changed, this, [this](const ClusterSnapshot& snapshot) {
-        m_sinceSnapshot.start();
+        noteNewSnapshot();
         m_snapshot = withProcesses(snapshot, processes());
         m_client.setNodes(m_survey->nodeUrls());
         Q_EMIT changed();

@@ -6,7 +6,6 @@
 #include "nodecore/client/survey/live_survey.h"
 #include "ui/session/cluster_source.h"
 
-#include <QElapsedTimer>
 #include <QTimer>
 
 namespace ringmaster {
@@ -22,12 +21,13 @@ public:
     QString problem() const override { return m_problem; }
     QString place() const override { return m_spec.folder; }
     const ClusterSnapshot& snapshot() const override { return m_snapshot; }
-    qint64 snapshotAgeMs() const override;
     bool managesProcesses() const override { return true; }
     NodeSettings settings() const override;
     QString redisAddressOf(const QString& node) const override;
     KeyValuePort& port() override { return m_port; }
     NodeClient& client() override { return m_client; }
+    void checkHealth(const QList<Finding>& earlier, QObject* context,
+                     std::function<void(ClusterHealth)> done) override;
 
     void start() override;
     void moveToFreePorts() override;
@@ -69,7 +69,7 @@ private:
     NodeClient m_client;
     NodeClientPort m_port;
     ClusterSnapshot m_snapshot;
-    QElapsedTimer m_sinceSnapshot;
+    NodeClient m_allNodes{{}};
 };
 
 } // namespace ringmaster

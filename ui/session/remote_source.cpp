@@ -15,7 +15,7 @@ RemoteSource::RemoteSource(QUrl seed, const QList<QUrl>& others, QObject* parent
     m_survey.setRemembered(others);
     connect(&m_survey, &LiveSurvey::eventReceived, this, &ClusterSource::eventReceived);
     connect(&m_survey, &LiveSurvey::changed, this, [this](const ClusterSnapshot& snapshot) {
-        m_sinceSnapshot.start();
+        noteNewSnapshot();
         m_snapshot = snapshot;
         m_everConnected = m_everConnected || snapshot.connected;
         m_client.setNodes(m_survey.nodeUrls());
@@ -44,11 +44,6 @@ void RemoteSource::followAccess()
 QString RemoteSource::problem() const
 {
     return m_access && !m_isSignedIn ? m_access->problem() : m_snapshot.problem;
-}
-
-qint64 RemoteSource::snapshotAgeMs() const
-{
-    return m_sinceSnapshot.isValid() ? m_sinceSnapshot.elapsed() : 0;
 }
 
 void RemoteSource::start()

@@ -6,8 +6,6 @@
 #include "nodecore/client/survey/live_survey.h"
 #include "ui/session/cluster_source.h"
 
-#include <QElapsedTimer>
-
 namespace ringmaster {
 
 class RemoteSource : public ClusterSource {
@@ -21,7 +19,6 @@ public:
     QString problem() const override;
     QString place() const override { return m_seed.toDisplayString(); }
     const ClusterSnapshot& snapshot() const override { return m_snapshot; }
-    qint64 snapshotAgeMs() const override;
     bool managesProcesses() const override { return false; }
     KeyValuePort& port() override { return m_port; }
     NodeClient& client() override { return m_client; }
@@ -39,7 +36,6 @@ private:
     NodeClient m_client;
     NodeClientPort m_port;
     ClusterSnapshot m_snapshot;
-    QElapsedTimer m_sinceSnapshot;
     bool m_everConnected = false;
     bool m_isSignedIn = false;
 };

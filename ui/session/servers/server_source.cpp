@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/servers/server_source.h"
 
+#include "nodecore/admin/health/health_check.h"
 #include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/io/tls/certificate.h"
 #include "ui/session/access/cluster_access.h"
 
 #include <QFileInfo>
@@ -37,7 +39,7 @@ ServerSource::ServerSource(QString folder, const ClusterRecord& record, std::sha
     connect(&m_survey, &LiveSurvey::addressesChanged, m_access.get(), &ClusterAccess::setNodes);
     connect(&m_survey, &LiveSurvey::eventReceived, this, &ClusterSource::eventReceived);
     connect(&m_survey, &LiveSurvey::changed, this, [this] {
-        m_sinceSnapshot.start();
+        noteNewSnapshot();
         m_client.setNodes(m_survey.nodeUrls());
         publish();
     });
@@ -139,9 +141,16 @@ QString ServerSource::problem() const
     return m_isSignedIn ? m_snapshot.problem : m_access->problem();
 }
 
-qint64 ServerSource::snapshotAgeMs() const
+void ServerSource::checkHealth(const QList<Finding>& earlier, QObject* context,
+                               std::function<void(ClusterHealth)> done)
 {
-    return m_sinceSnapshot.isValid() ? m_sinceSnapshot.elapsed() : 0;
+    const QList<CertificateInfo> login =
+        certificatesInFile(loginFilesIn(m_folder).certificate).value_or(QList<CertificateInfo>());
+    const ManagerView view{.record = m_facts.record,
+                           .servers = m_facts.servers,
+                           .holdsAuthority = m_facts.holdsAuthority,
+                           .loginExpires = login.value(0).expires};
+    ringmaster::checkHealth(m_client, view, earlier, context, std::move(done));
 }
 
 void ServerSource::readLog(const QString& name, QObject* context,

@@ -26,7 +26,6 @@ public:
     QString problem() const override;
     QString place() const override { return m_folder; }
     const ClusterSnapshot& snapshot() const override { return m_snapshot; }
-    qint64 snapshotAgeMs() const override;
     bool managesProcesses() const override { return true; }
     const ServerFacts* serverFacts() const override { return &m_facts; }
     std::shared_ptr<ServerShell> shell() const override { return m_shell; }
@@ -34,6 +33,8 @@ public:
     QString redisAddressOf(const QString& node) const override;
     KeyValuePort& port() override { return m_port; }
     NodeClient& client() override { return m_client; }
+    void checkHealth(const QList<Finding>& earlier, QObject* context,
+                     std::function<void(ClusterHealth)> done) override;
     ClusterAccess* access() override { return m_access.get(); }
 
     void start() override;
@@ -60,7 +61,6 @@ private:
     NodeClientPort m_port;
     Phase m_phase = Phase::Starting;
     ClusterSnapshot m_snapshot;
-    QElapsedTimer m_sinceSnapshot;
     QElapsedTimer m_sinceAnswer; // of the first server
     QTimer m_second;
     QList<QDateTime> m_loginTimes; // when the files of the login were written
