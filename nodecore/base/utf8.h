@@ -17,6 +17,12 @@ inline QString textFromUtf8(QByteArrayView bytes)
     return decoder(bytes);
 }
 
+// Returns true if a cut before the byte `at` would split a character.
+inline bool continuesCharacter(QByteArrayView text, qsizetype at)
+{
+    return at < text.size() && (static_cast<uchar>(text.at(at)) & 0xC0U) == 0x80U;
+}
+
 inline constexpr QByteArrayView utf8ByteOrderMark("\xef\xbb\xbf");
 
 // Returns true for a UTF-8 or UTF-16 byte order mark, which a reader of text files might not treat as part of

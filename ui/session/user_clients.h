@@ -21,7 +21,6 @@ public:
     // Those that are present; the first one always is.
     QList<UserPort*> all() { return m_hasSecond ? QList{&m_first, &m_second} : QList{&m_first}; }
     UserPort& acting() { return m_isSecondActing ? m_second : m_first; }
-    bool hasSecond() const { return m_hasSecond; }
 
     // client: 0 or 1. Adds the second client if it is absent, and then gives each one a node of its own.
     void actAs(qsizetype client);

@@ -53,6 +53,14 @@ void drawNodeSign(QPainter& painter, const QRectF& box, const Palette& palette, 
     painter.restore();
 }
 
+QColor toneColour(Health tone, const Palette& palette)
+{
+    return tone == Health::Good      ? palette.goodText
+           : tone == Health::Warning ? palette.warningText
+           : tone == Health::Bad     ? palette.badText
+                                     : palette.secondary;
+}
+
 void drawHealth(QPainter& painter, const QRectF& box, Health health, const Palette& palette)
 {
     painter.save();

@@ -37,8 +37,8 @@ enum class Health {
 
 void drawHealth(QPainter& painter, const QRectF& box, Health health, const Palette& palette);
 
-// Draws a sign in one colour into a square box.
-using DrawSign = void (*)(QPainter& painter, const QRectF& box, const QColor& colour);
+// The colour for a text with this tone.
+QColor toneColour(Health tone, const Palette& palette);
 
 // Returns a square icon of `size` logical pixels, painted by `draw`.
 QIcon drawnIcon(int size, double pixelRatio,

@@ -56,7 +56,6 @@ public:
     // Magnifies the whole card. Only size() and box() include the scale.
     void setScale(double scale) { m_scale = scale; }
 
-    QSizeF contentSize() const { return m_content; }
     QSizeF size() const { return (m_content + 2 * m_padding) * m_scale; }
     QRectF box() const { return {m_topLeft, size()}; }
     void moveTo(QPointF topLeft) { m_topLeft = topLeft; }

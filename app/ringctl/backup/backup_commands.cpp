@@ -30,7 +30,7 @@ void reportBackup(const Invocation& in, const BackupReport& report, double secon
     for (const QString& warning : report.warnings)
         note(u"ringctl: warning: "_s + warning);
     print(backupText(report.manifest));
-    QString work = u"Wrote %1 of new data in %2 s."_s.arg(backupSizeText(report.writtenBytes),
+    QString work = u"Wrote %1 of new data in %2 s."_s.arg(bytesText(report.writtenBytes),
                                                           QString::number(seconds, 'f', 1));
     if (report.removedBackups > 0)
         work += u" Removed %1."_s.arg(counted(report.removedBackups, u"old backup"_s));
@@ -90,7 +90,7 @@ ExitCode listBackups(const Invocation& in)
         const QString missing = shown(manifest->missing.join(u", "_s).toUtf8());
         rows.append({QString::number(number), timeText(manifest->began.toMSecsSinceEpoch()),
                      shown(manifest->cluster.toUtf8()), QString::number(manifest->counts().keys),
-                     backupSizeText(manifest->bytes()),
+                     bytesText(manifest->bytes()),
                      manifest->missing.isEmpty() ? QString() : u"made without "_s + missing});
     }
     if (in.json)

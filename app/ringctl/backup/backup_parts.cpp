@@ -6,8 +6,6 @@
 #include "app/ringctl/parts/progress.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
 
-#include <QLocale>
-
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
@@ -37,11 +35,6 @@ Result<VerifiedBackup> verifiedBackupOf(const Invocation& in)
                                 [&](int segments, qint64 keys) { progress.show(keys, segments); });
 }
 
-QString backupSizeText(qint64 bytes)
-{
-    return QLocale::c().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat);
-}
-
 QString backupText(const Manifest& manifest)
 {
     const BackupCounts counts = manifest.counts();
@@ -54,7 +47,7 @@ QString backupText(const Manifest& manifest)
         text += u", the users"_s;
     if (manifest.hasAlerts())
         text += u", the alerts' settings"_s;
-    text += u", %1."_s.arg(backupSizeText(manifest.bytes()));
+    text += u", %1."_s.arg(bytesText(manifest.bytes()));
     if (manifest.strict && !manifest.strict->isEmpty())
         text += u" Strict prefixes: %1."_s.arg(shown(manifest.strict->describe().toUtf8()));
     if (!manifest.indexed.isEmpty())

@@ -28,7 +28,6 @@ QCommandLineOption backupNumberOption(); // --number
 
 // "Backup 3 of the cluster demo, as of <time>: 1200 keys with 1204 siblings, 1.2 MB."
 QString backupText(const Manifest& manifest);
-QString backupSizeText(qint64 bytes);
 // warnings: from StrictGap::warnings().
 void warnOfLostStrictness(const QStringList& warnings);
 // The missing prefixes, by what the restore does with them.

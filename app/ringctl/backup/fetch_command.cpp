@@ -54,7 +54,7 @@ void reportFetch(const Invocation& in, const QString& server, const FetchReport&
         return;
     }
     print(u"Fetched %1 from %2, with %3 of new data."_s.arg(counted(report.fetched, u"backup"_s), server,
-                                                            backupSizeText(report.bytes)));
+                                                            bytesText(report.bytes)));
     if (report.leftOut > 0)
         print(u"Left out %1 from before the folder's newest. A new folder gets all."_s.arg(
             counted(report.leftOut, u"backup"_s)));
@@ -84,7 +84,7 @@ ExitCode fetchFromServer(const Invocation& in)
         return failJob(server.error(), in.json);
     const auto showProgress = [](qint64 bytes, qint64 total) {
         if (bytes < total)
-            note(u"%1 of %2"_s.arg(backupSizeText(bytes), backupSizeText(total)));
+            note(u"%1 of %2"_s.arg(bytesText(bytes), bytesText(total)));
     };
     const QString& target = in.arguments.first();
     const Result<FetchReport> report =

@@ -28,20 +28,18 @@ QString redisAddressOf(const NodeProcess& node)
     return servicesIn(node.spec().extraArguments).redisAddress;
 }
 
-// Returns false if the process still runs after killTimeout.
-bool killAndWait(NodeProcess& node)
+// Returns false if the time has run out.
+bool awaitProcess(const NodeProcess& node, std::chrono::seconds timeout, const std::function<bool()>& isThere)
 {
     QEventLoop loop;
     QObject::connect(&node, &NodeProcess::stateChanged, &loop, [&] {
-        if (node.pid() == 0)
+        if (isThere())
             loop.quit();
     });
-    QTimer::singleShot(killTimeout, &loop, &QEventLoop::quit);
-    // Queued behind the first check of the ProcessWatch. That check would take the end of the main thread for
-    // the end of the process, while other threads still hold the ports and the store's lock.
-    QMetaObject::invokeMethod(&node, &NodeProcess::kill, Qt::QueuedConnection);
-    loop.exec();
-    return node.pid() == 0;
+    QTimer::singleShot(timeout, &loop, &QEventLoop::quit);
+    if (!isThere())
+        loop.exec();
+    return isThere();
 }
 
 QString noSuchNode(const LocalCluster& cluster, const QString& name)
@@ -58,7 +56,10 @@ ExitCode killLocalNode(const Invocation& in, LocalCluster& cluster, NodeProcess&
     const QString& name = node.spec().name;
     const QString& folder = cluster.spec().folder;
     const qint64 pid = node.pid();
-    if (!killAndWait(node))
+    // Queued behind the first check of the ProcessWatch. That check would take the end of the main thread for
+    // the end of the process, while other threads still hold the ports and the store's lock.
+    QMetaObject::invokeMethod(&node, &NodeProcess::kill, Qt::QueuedConnection);
+    if (!awaitProcess(node, killTimeout, [&node] { return node.pid() == 0; }))
         return fail(
             ExitCode::Failed, u"failed"_s,
             u"%1 (pid %2) still runs after %3 s. It belongs to another user, or waits for a disk."_s.arg(
@@ -80,29 +81,16 @@ ExitCode killLocalNode(const Invocation& in, LocalCluster& cluster, NodeProcess&
     return ExitCode::Ok;
 }
 
-// Returns false if the time has run out.
-bool awaitProcess(const NodeProcess& node, const std::function<bool()>& isThere)
-{
-    QEventLoop loop;
-    QObject::connect(&node, &NodeProcess::stateChanged, &loop, [&] {
-        if (isThere())
-            loop.quit();
-    });
-    QTimer::singleShot(nodeActTimeout, &loop, &QEventLoop::quit);
-    if (!isThere())
-        loop.exec();
-    return isThere();
-}
-
 bool carryOutLocally(NodeProcess& node, NodeAct act)
 {
     node.act(act);
     if (act == NodeAct::Pause || act == NodeAct::Resume)
         return node.isSuspended() == (act == NodeAct::Pause);
     if (act == NodeAct::Stop)
-        return awaitProcess(node, [&node] { return node.pid() == 0; });
+        return awaitProcess(node, nodeActTimeout, [&node] { return node.pid() == 0; });
     const auto isUp = [&node] { return node.state() == ProcessState::Serving || node.isOutsideRing(); };
-    return awaitProcess(node, [&] { return isUp() || node.state() == ProcessState::Died; }) && isUp();
+    return awaitProcess(node, nodeActTimeout, [&] { return isUp() || node.state() == ProcessState::Died; }) &&
+           isUp();
 }
 
 } // namespace

@@ -7,6 +7,7 @@
 #include "nodecore/client/client_json.h"
 
 #include <QJsonDocument>
+#include <QLocale>
 
 #include <cstdio>
 #include <unistd.h>
@@ -130,6 +131,11 @@ QString shown(const QByteArray& bytes)
     for (const QChar c : textFromUtf8(bytes))
         text += isHarmless(c) ? QString(c) : escaped(c);
     return text;
+}
+
+QString bytesText(qint64 bytes)
+{
+    return QLocale::c().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat);
 }
 
 QString preview(const QByteArray& bytes, qsizetype maxBytes)

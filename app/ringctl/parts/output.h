@@ -30,6 +30,8 @@ QString shown(const QByteArray& bytes);
 // shown() for at most maxBytes bytes; for longer ones only their beginning, followed by "…".
 QString preview(const QByteArray& bytes, qsizetype maxBytes);
 
+QString bytesText(qint64 bytes); // "1.2 MB"
+
 // Formats columns two blanks apart. rightAligned: indexes of columns to align right. Lines have no trailing
 // blanks.
 QString table(const QStringList& head, const QList<QStringList>& rows, const QList<int>& rightAligned = {});

@@ -6,7 +6,6 @@
 #include "nodecore/protocol/answers/fields.h"
 
 #include <QJsonArray>
-#include <QLocale>
 
 #include <algorithm>
 #include <map>
@@ -25,11 +24,6 @@ QString percent(int ofSlots)
 QString arrow(const QString& before, const QString& after)
 {
     return before == after ? before : before + u" → "_s + after;
-}
-
-QString bytesText(qint64 bytes)
-{
-    return QLocale::c().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat);
 }
 
 QString loadTable(const ClientPlan& plan)

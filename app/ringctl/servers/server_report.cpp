@@ -124,9 +124,7 @@ QStringList rowOf(const NodeLine& report)
             stateWordOf(report.serves ? ProcessState::Serving : report.process.state),
             report.node.url().toString(),
             report.node.build,
-            report.server.answers
-                ? QLocale::c().formattedDataSize(report.server.freeBytes, 1, QLocale::DataSizeSIFormat)
-                : u"-"_s,
+            report.server.answers ? bytesText(report.server.freeBytes) : u"-"_s,
             !isKnown                            ? u"-"_s
             : report.process.returnsAfterReboot ? u"starts"_s
                                                 : u"stays down"_s,

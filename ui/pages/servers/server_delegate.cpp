@@ -12,21 +12,6 @@ constexpr int rowButtonHeight = 26;
 constexpr int rowButtonWidth = 72;
 constexpr int diskBarWidth = 56;
 
-QColor textColourOf(Health health, const Palette& palette)
-{
-    switch (health) {
-    case Health::Good:
-        return palette.goodText;
-    case Health::Warning:
-        return palette.warningText;
-    case Health::Bad:
-        return palette.badText;
-    case Health::Unknown:
-        break;
-    }
-    return palette.secondary;
-}
-
 } // namespace
 
 std::optional<NodeAct> quickCommandOf(const NodeRow& node)
@@ -89,7 +74,7 @@ int ServerDelegate::paintSign(QPainter& painter, const QRect& box, const ServerR
         painter.setPen(Qt::NoPen);
         painter.setBrush(palette.hairline);
         painter.drawRoundedRect(QRectF(box.left(), middle - 3, diskBarWidth, 6), 3, 3);
-        painter.setBrush(health ? textColourOf(*health, palette) : palette.faint);
+        painter.setBrush(health ? toneColour(*health, palette) : palette.faint);
         painter.drawRoundedRect(QRectF(box.left(), middle - 3, diskBarWidth * *row.diskUsed, 6), 3, 3);
         return diskBarWidth + 8;
     }
@@ -108,7 +93,7 @@ void ServerDelegate::paintLines(QPainter& painter, const QRect& box, const Serve
     const bool hasTwoLines = !cell.detail.isEmpty() && box.height() > oneLineHeight;
     const QRect first = hasTwoLines ? QRect(box.left(), box.center().y() - 16, box.width(), 18) : box;
     painter.setFont(m_theme.font(isName ? FontRole::Strong : isQuiet ? FontRole::Secondary : FontRole::Body));
-    painter.setPen(cell.health ? textColourOf(*cell.health, palette)
+    painter.setPen(cell.health ? toneColour(*cell.health, palette)
                    : isQuiet   ? palette.secondary
                                : palette.text);
     paintCut(painter, first, Qt::AlignLeft, cell.text);

@@ -104,15 +104,6 @@ QString FormGrid::error(const QWidget* field) const
     return m_errors.value(field)->text();
 }
 
-bool FormGrid::hasErrors() const
-{
-    for (const QLabel* label : m_errors) {
-        if (!label->text().isEmpty())
-            return true;
-    }
-    return false;
-}
-
 void FormGrid::clearErrors()
 {
     for (auto it = m_errors.cbegin(); it != m_errors.cend(); ++it)

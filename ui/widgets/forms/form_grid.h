@@ -37,7 +37,6 @@ public:
     // An empty message removes the error.
     void setError(QWidget* field, const QString& message);
     QString error(const QWidget* field) const;
-    bool hasErrors() const;
     void clearErrors();
 
 private:

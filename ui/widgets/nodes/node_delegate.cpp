@@ -13,21 +13,6 @@ constexpr int nodeCardLine = 18;
 constexpr int nodeCardSign = 14;
 constexpr int nodeLineFlags = Qt::AlignLeft | Qt::AlignTop | Qt::TextSingleLine;
 
-QColor nodeStateColour(const Palette& palette, NodeState state)
-{
-    switch (healthOf(state)) {
-    case Health::Good:
-        return palette.goodText;
-    case Health::Bad:
-        return palette.badText;
-    case Health::Warning:
-        return palette.warningText;
-    case Health::Unknown:
-        break;
-    }
-    return palette.secondary;
-}
-
 } // namespace
 
 NodeDelegate::NodeDelegate(const Theme& theme, QListView* view)
@@ -72,7 +57,7 @@ void NodeDelegate::paintText(QPainter& painter, const QRect& box, const NodeRow&
     painter.drawText(box, nodeLineFlags, name);
 
     painter.setFont(m_theme.font(FontRole::Secondary));
-    painter.setPen(nodeStateColour(palette, row.state));
+    painter.setPen(toneColour(healthOf(row.state), palette));
     const QRect state = box.adjusted(nameWidth + 8, 0, 0, 0);
     painter.drawText(state, nodeLineFlags,
                      painter.fontMetrics().elidedText(stateWords(row), Qt::ElideRight, state.width()));

@@ -96,14 +96,6 @@ QList<RingLine> availabilityLines(const Availability& availability, const Cluste
     return lines;
 }
 
-QColor toneColour(Health tone, const Palette& palette)
-{
-    return tone == Health::Good      ? palette.goodText
-           : tone == Health::Warning ? palette.warningText
-           : tone == Health::Bad     ? palette.badText
-                                     : palette.secondary;
-}
-
 Health healthOf(const Availability& availability)
 {
     switch (availability.level) {

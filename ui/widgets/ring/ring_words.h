@@ -12,9 +12,6 @@ namespace ringmaster {
 // Sorted by urgency.
 QList<RingLine> availabilityLines(const Availability& availability, const ClusterSnapshot& snapshot);
 
-// The colour for a text with this tone.
-QColor toneColour(Health tone, const Palette& palette);
-
 Health healthOf(const Availability& availability);
 
 // Returns "slots 1 024 to 2 047".

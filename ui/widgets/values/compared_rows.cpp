@@ -14,11 +14,6 @@ constexpr int contextLines = 3;
 constexpr int leastFoldedRows = 4;
 constexpr int comparedTabWidth = 4;
 
-bool isWithinCharacter(const QByteArray& text, qsizetype at)
-{
-    return at < text.size() && (static_cast<uchar>(text.at(at)) & 0xC0U) == 0x80U;
-}
-
 // Characters of three bytes and more are mostly wide. comparedText() makes six of a control character.
 int shownWidthAt(const char* text)
 {
@@ -62,12 +57,12 @@ void markDifferences(QList<ComparedCell>& cells)
     for (const QByteArray& line : std::as_const(lines))
         head = std::mismatch(first.begin(), first.begin() + head, line.begin(), line.end()).first -
                first.begin();
-    while (isWithinCharacter(first, head))
+    while (continuesCharacter(first, head))
         --head;
     for (const QByteArray& line : std::as_const(lines))
         tail = std::mismatch(first.rbegin(), first.rbegin() + tail, line.rbegin(), line.rend() - head).first -
                first.rbegin();
-    while (isWithinCharacter(first, first.size() - tail))
+    while (continuesCharacter(first, first.size() - tail))
         --tail;
     for (ComparedCell& cell : cells) {
         cell.markBegin = std::min(head, cell.text.size());

@@ -16,11 +16,6 @@ namespace {
 
 constexpr qsizetype longestUnmarkedText = 12;
 
-bool continuesCharacter(const QByteArray& text, qsizetype at)
-{
-    return at < text.size() && (static_cast<uchar>(text.at(at)) & 0xC0U) == 0x80U;
-}
-
 bool isInWord(char byte)
 {
     return static_cast<uchar>(byte) >= 0x80 || QChar::isLetterOrNumber(static_cast<uchar>(byte));

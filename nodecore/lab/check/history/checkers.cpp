@@ -284,7 +284,7 @@ void HistoryChecker::checkWrite(const Operation& write, const Operations& ofKey)
     if (const auto wrong = checkCondition(write, ofKey, m_visibility, m_causality))
         object(12, write, *wrong);
     if (write.isRefused)
-        return checkRead(readBeforeRefusal(write), ofKey);
+        return checkRead(decidingRead(write), ofKey);
     if (!write.answered())
         return;
     checkWritten(write);

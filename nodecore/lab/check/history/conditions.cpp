@@ -7,16 +7,6 @@ namespace ringmaster::history {
 
 namespace {
 
-Operation decidingRead(const Operation& write)
-{
-    Operation read = write;
-    read.kind = OpKind::Read;
-    read.outcome = Outcome::Acknowledged;
-    read.quorum = write.condition.quorum;
-    read.primaries = write.condition.primaries;
-    return read;
-}
-
 // True if the siblings that came with the refusal do not meet the condition.
 bool isTruthful(const Operation& refused)
 {
@@ -47,9 +37,14 @@ bool hasChangedWhatWasRead(const Operation& other, const Operation& write, const
 
 } // namespace
 
-Operation readBeforeRefusal(const Operation& refused)
+Operation decidingRead(const Operation& write)
 {
-    return decidingRead(refused);
+    Operation read = write;
+    read.kind = OpKind::Read;
+    read.outcome = Outcome::Acknowledged;
+    read.quorum = write.condition.quorum;
+    read.primaries = write.condition.primaries;
+    return read;
 }
 
 std::optional<QString> checkCondition(const Operation& write, const Operations& ofKey,

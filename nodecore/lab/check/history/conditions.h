@@ -10,8 +10,9 @@
 
 namespace ringmaster::history {
 
-// The read by which the coordinator decided to refuse this write. The other checkers judge it like any read.
-Operation readBeforeRefusal(const Operation& refused);
+// The read by which the coordinator decided on this write. The other checkers judge that of a refusal like
+// any read.
+Operation decidingRead(const Operation& write);
 
 // What is wrong with the refusal or acceptance of the write; nothing if it has no condition. ofKey: all
 // operations on its key.

@@ -29,8 +29,6 @@ public:
     // Asks all members once more; stopped() follows within two seconds. Further calls do nothing.
     void stop();
     int nodeCount() const { return static_cast<int>(m_taps.size()); }
-    // True if the recorder has stopped by itself, at the limit of events.
-    bool isFull() const { return m_isFull; }
     // The remarks say how exact the times are, and what is missing.
     recording::Recording result() const;
 
@@ -56,7 +54,7 @@ private:
     QHash<QString, QString> m_actorNames;
     std::vector<recording::Event> m_rings;
     bool m_hasStarted = false;
-    bool m_isFull = false;
+    bool m_isFull = false; // it has stopped by itself, at the limit of events
     std::optional<recording::Time> m_stopAsked;
     bool m_hasStopped = false;
     std::map<QString, std::unique_ptr<NodeTap>> m_taps; // by node
