@@ -9,6 +9,7 @@
 #include "ui/theme/glyphs.h"
 #include "ui/theme/theme.h"
 
+#include <QAction>
 #include <QKeySequence>
 #include <QWidget>
 
@@ -66,6 +67,17 @@ protected:
         Q_EMIT badgeChanged();
     }
 
+    // Adds an action whose keys work only within the page, so that a form may use the same keys.
+    QAction* addPageAct(const QString& text, const QKeySequence& keys, const std::function<void()>& act)
+    {
+        auto* action = new QAction(text, this);
+        action->setShortcut(keys);
+        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+        connect(action, &QAction::triggered, this, act);
+        addAction(action);
+        return action;
+    }
+
 private:
     PageBadge m_badge;
 };
@@ -109,6 +121,13 @@ struct PagePart {
     QString name;
     QKeySequence shortcut;
 };
+
+// For PageSpec::make.
+template <class T>
+Page* makePage(const PageContext& context, QWidget* parent)
+{
+    return new T(context, parent);
+}
 
 struct PageSpec {
     QString id;   // used to open the page; never displayed

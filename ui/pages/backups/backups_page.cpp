@@ -32,7 +32,7 @@ PageSpec backupsPage()
         .name = BackupsPage::tr("Backups"),
         .shortcut = QKeySequence(BackupsPage::tr("Ctrl+Shift+B")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new BackupsPage(context, parent); },
+        .make = makePage<BackupsPage>,
     };
 }
 

@@ -49,7 +49,7 @@ PageSpec changesPage()
         .name = ChangesPage::tr("Changes"),
         .shortcut = QKeySequence(ChangesPage::tr("Ctrl+Shift+C")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new ChangesPage(context, parent); },
+        .make = makePage<ChangesPage>,
     };
 }
 

@@ -46,7 +46,7 @@ PageSpec checkPage()
         .name = CheckPage::tr("Check"),
         .shortcut = QKeySequence(CheckPage::tr("Ctrl+G")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new CheckPage(context, parent); },
+        .make = makePage<CheckPage>,
     };
 }
 

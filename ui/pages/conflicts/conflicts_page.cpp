@@ -42,8 +42,7 @@ PageSpec conflictsPage()
         .name = ConflictsPage::tr("Conflicts"),
         .shortcut = QKeySequence(ConflictsPage::tr("Ctrl+3")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context,
-                   QWidget* parent) { return new ConflictsPage(context, parent); },
+        .make = makePage<ConflictsPage>,
     };
 }
 

@@ -51,8 +51,7 @@ PageSpec dashboardPage()
         .name = DashboardPage::tr("Overview"),
         .shortcut = QKeySequence(DashboardPage::tr("Ctrl+6")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context,
-                   QWidget* parent) { return new DashboardPage(context, parent); },
+        .make = makePage<DashboardPage>,
     };
 }
 
@@ -184,29 +183,20 @@ void DashboardPage::addLengths(QLayout* to)
 
 void DashboardPage::addActions()
 {
-    QAction* pause = addAct(tr("Pause the charts, or go on"), tr("P"), [this] { setPaused(!m_isPaused); });
+    QAction* pause =
+        addPageAct(tr("Pause the charts, or go on"), tr("P"), [this] { setPaused(!m_isPaused); });
     connect(m_pause, &QPushButton::clicked, pause, &QAction::trigger);
-    addAct(tr("Zoom the charts in"), tr("+"), [this] { zoom(1 / zoomStep); });
-    addAct(tr("Zoom the charts out"), tr("-"), [this] { zoom(zoomStep); });
-    addAct(tr("Charts of the next node"), tr("N"), [this] { showNextNode(1); });
-    addAct(tr("Charts of the previous node"), tr("Shift+N"), [this] { showNextNode(-1); });
-    addAct(tr("Charts of all nodes together"), tr("A"), [this] { showNode({}); });
-    addAct(tr("More charts, or fewer"), tr("M"), [this] { m_moreButton->toggle(); });
-    addAct(tr("Hot and large keys, or the charts again"), tr("H"), [this] { m_keysButton->toggle(); });
-    addAct(tr("Findings of the last week, or the present ones"), tr("W"),
-           [this] { m_overview->togglePast(); });
-    addAct(tr("Save a picture of the charts…"), {}, [this] { askExport(QStringLiteral("png")); });
-    addAct(tr("Save the charts' figures as a table…"), {}, [this] { askExport(QStringLiteral("csv")); });
-}
-
-QAction* DashboardPage::addAct(const QString& text, const QString& keys, const std::function<void()>& run)
-{
-    auto* action = new QAction(text, this);
-    action->setShortcut(QKeySequence(keys));
-    action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    connect(action, &QAction::triggered, this, run);
-    addAction(action);
-    return action;
+    addPageAct(tr("Zoom the charts in"), tr("+"), [this] { zoom(1 / zoomStep); });
+    addPageAct(tr("Zoom the charts out"), tr("-"), [this] { zoom(zoomStep); });
+    addPageAct(tr("Charts of the next node"), tr("N"), [this] { showNextNode(1); });
+    addPageAct(tr("Charts of the previous node"), tr("Shift+N"), [this] { showNextNode(-1); });
+    addPageAct(tr("Charts of all nodes together"), tr("A"), [this] { showNode({}); });
+    addPageAct(tr("More charts, or fewer"), tr("M"), [this] { m_moreButton->toggle(); });
+    addPageAct(tr("Hot and large keys, or the charts again"), tr("H"), [this] { m_keysButton->toggle(); });
+    addPageAct(tr("Findings of the last week, or the present ones"), tr("W"),
+               [this] { m_overview->togglePast(); });
+    addPageAct(tr("Save a picture of the charts…"), {}, [this] { askExport(QStringLiteral("png")); });
+    addPageAct(tr("Save the charts' figures as a table…"), {}, [this] { askExport(QStringLiteral("csv")); });
 }
 
 void DashboardPage::showEvent(QShowEvent* event)

@@ -46,7 +46,6 @@ private:
     void buildTools();
     void addLengths(QLayout* to);
     void addActions();
-    QAction* addAct(const QString& text, const QString& keys, const std::function<void()>& run);
     void takeSample();
     void takePast();
     FigureHistory shownFigures() const;

@@ -42,7 +42,7 @@ PageSpec faultsPage()
         .name = FaultsPage::tr("Faults"),
         .shortcut = QKeySequence(FaultsPage::tr("Ctrl+7")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new FaultsPage(context, parent); },
+        .make = makePage<FaultsPage>,
         .beside = QStringLiteral("live"),
     };
 }

@@ -58,7 +58,7 @@ PageSpec keysPage()
         .name = KeysPage::tr("Keys"),
         .shortcut = QKeySequence(KeysPage::tr("Ctrl+2")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new KeysPage(context, parent); },
+        .make = makePage<KeysPage>,
     };
 }
 
@@ -183,11 +183,7 @@ void KeysPage::buildTools()
 
 QAction* KeysPage::addAct(const QString& text, const QKeySequence& keys, const std::function<void()>& act)
 {
-    auto* action = new QAction(text, this);
-    action->setShortcut(keys);
-    action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    connect(action, &QAction::triggered, this, act);
-    addAction(action);
+    QAction* action = addPageAct(text, keys, act);
     m_tools->addAction(action); // the tools are not among the page's children
     return action;
 }

@@ -48,7 +48,7 @@ PageSpec livePage()
         .id = QStringLiteral("live"),
         .name = LivePage::tr("Live"),
         .shortcut = QKeySequence(LivePage::tr("Ctrl+1")),
-        .make = [](const PageContext& context, QWidget* parent) { return new LivePage(context, parent); },
+        .make = makePage<LivePage>,
     };
 }
 

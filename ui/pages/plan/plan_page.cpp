@@ -50,7 +50,7 @@ PageSpec planPage()
         .name = PlanPage::tr("Plan"),
         .shortcut = QKeySequence(PlanPage::tr("Ctrl+8")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new PlanPage(context, parent); },
+        .make = makePage<PlanPage>,
     };
 }
 
@@ -107,10 +107,10 @@ void PlanPage::connectParts()
 
 void PlanPage::addCommands()
 {
-    m_proceed = addCommand(tr("Commit the plan"), tr("Ctrl+Return"), [this] { proceed(); });
-    m_throwAway = addCommand(tr("Throw the plan away"), {}, [this] { dismiss(); });
-    addCommand(tr("Undo the last edit of the plan"), tr("Ctrl+Z"), [this] { m_editor.undo(); });
-    QAction* whatIf = addCommand(tr("What if nodes were lost?"), tr("Ctrl+I"), [this] { askWhatIf(); });
+    m_proceed = addPageAct(tr("Commit the plan"), tr("Ctrl+Return"), [this] { proceed(); });
+    m_throwAway = addPageAct(tr("Throw the plan away"), {}, [this] { dismiss(); });
+    addPageAct(tr("Undo the last edit of the plan"), tr("Ctrl+Z"), [this] { m_editor.undo(); });
+    QAction* whatIf = addPageAct(tr("What if nodes were lost?"), tr("Ctrl+I"), [this] { askWhatIf(); });
     whatIf->setShortcutContext(Qt::WindowShortcut);
     whatIf->setProperty("clusterMenu", true);
 }
@@ -126,17 +126,6 @@ void PlanPage::askWhatIf()
     }
     m_whatIf->setFocus();
     m_middle->ensureWidgetVisible(m_whatIf);
-}
-
-// The keys work only within the page, because the Write form uses Ctrl+Return too.
-QAction* PlanPage::addCommand(const QString& text, const QString& keys, const std::function<void()>& act)
-{
-    auto* action = new QAction(text, this);
-    action->setShortcut(QKeySequence(keys));
-    action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    connect(action, &QAction::triggered, this, act);
-    addAction(action);
-    return action;
 }
 
 void PlanPage::showEvent(QShowEvent* event)

@@ -51,7 +51,6 @@ private:
     QWidget* buildTools(QWidget* parent);
     void connectParts();
     void addCommands();
-    QAction* addCommand(const QString& text, const QString& keys, const std::function<void()>& act);
     void addChange(const QString& kind, const QString& node);
     void askWhatIf();
     void focusRing();

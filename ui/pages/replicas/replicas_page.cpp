@@ -23,7 +23,7 @@ PageSpec replicasPage()
         .name = ReplicasPage::tr("Replicas"),
         .shortcut = QKeySequence(ReplicasPage::tr("Ctrl+0")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new ReplicasPage(context, parent); },
+        .make = makePage<ReplicasPage>,
     };
 }
 

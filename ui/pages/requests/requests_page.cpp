@@ -42,7 +42,7 @@ PageSpec requestsPage()
         .name = RequestsPage::tr("Requests"),
         .shortcut = QKeySequence(RequestsPage::tr("Ctrl+4")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new RequestsPage(context, parent); },
+        .make = makePage<RequestsPage>,
     };
 }
 

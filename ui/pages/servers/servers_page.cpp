@@ -38,7 +38,7 @@ PageSpec serversPage()
         .name = ServersPage::tr("Servers"),
         .shortcut = QKeySequence(ServersPage::tr("Ctrl+Shift+N")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new ServersPage(context, parent); },
+        .make = makePage<ServersPage>,
     };
 }
 

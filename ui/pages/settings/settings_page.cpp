@@ -48,7 +48,7 @@ PageSpec settingsPage()
         .name = SettingsPage::tr("Settings and users"),
         .shortcut = QKeySequence(SettingsPage::tr("Ctrl+,")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new SettingsPage(context, parent); },
+        .make = makePage<SettingsPage>,
         .parts = {{u"users"_s, SettingsPage::tr("Users"), QKeySequence(SettingsPage::tr("Ctrl+Shift+A"))}},
     };
 }

@@ -70,7 +70,7 @@ PageSpec storiesPage()
         .name = StoriesPage::tr("Stories"),
         .shortcut = QKeySequence(StoriesPage::tr("F1")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new StoriesPage(context, parent); },
+        .make = makePage<StoriesPage>,
     };
 }
 

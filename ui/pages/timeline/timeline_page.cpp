@@ -42,7 +42,7 @@ PageSpec timelinePage()
         .name = TimelinePage::tr("Timeline"),
         .shortcut = QKeySequence(TimelinePage::tr("Ctrl+5")),
         .width = PageWidth::Whole,
-        .make = [](const PageContext& context, QWidget* parent) { return new TimelinePage(context, parent); },
+        .make = makePage<TimelinePage>,
         .parts = {{u"logs"_s, TimelinePage::tr("Timeline with all logs"),
                    QKeySequence(TimelinePage::tr("Ctrl+9"))}},
     };
