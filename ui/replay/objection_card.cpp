@@ -20,24 +20,18 @@ constexpr qsizetype longestStory = 300; // the list of events has the rest
 ObjectionCard::ObjectionCard(Playback& playback, QWidget* parent)
     : QFrame(parent)
     , m_playback(playback)
-    , m_rule(makeLabel({}, QStringLiteral("strong"), this))
-    , m_story(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_go(new QPushButton(this))
-    , m_requests(new QPushButton(tr("Its requests"), this))
+    , m_rule(makeParagraph({}, QStringLiteral("strong"), this, "objectionRule"))
+    , m_story(makeParagraph({}, QStringLiteral("secondary"), this, "objectionStory"))
+    , m_go(makeButton({}, this, "objectionButton"))
+    , m_requests(makeLink(tr("Its requests"), this))
 {
     const bool hasObjections = !playback.run().objections().empty();
     setProperty("card", hasObjections ? QStringLiteral("production") : QStringLiteral("panel"));
-    m_rule->setObjectName(QStringLiteral("objectionRule"));
-    m_story->setObjectName(QStringLiteral("objectionStory"));
-    m_rule->setWordWrap(true);
-    m_story->setWordWrap(true);
     m_story->setVisible(hasObjections);
-    m_go->setObjectName(QStringLiteral("objectionButton"));
     m_go->setProperty("kind", QStringLiteral("primary"));
     m_go->setFocusPolicy(Qt::NoFocus);
     m_go->setToolTip(tr("Go to the objection, and show only its key (J)"));
     m_go->setVisible(hasObjections);
-    m_requests->setProperty("kind", QStringLiteral("link"));
     m_requests->setFocusPolicy(Qt::NoFocus);
     m_requests->setToolTip(tr("Go to the next request that the objection names (R)"));
     m_requests->hide();

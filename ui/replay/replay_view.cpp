@@ -34,20 +34,15 @@ ReplayView::ReplayView(Playback& playback, const Theme& theme, QWidget* parent)
     , m_playback(playback)
     , m_theme(theme)
 {
-    const auto makeRule = [this](const char* direction) {
-        auto* rule = new QFrame(this);
-        rule->setProperty("rule", QString::fromLatin1(direction));
-        return rule;
-    };
     auto* columns = new QHBoxLayout;
     columns->addLayout(makeMiddle(), 1);
-    columns->addWidget(makeRule("down"));
+    columns->addWidget(makeRule("down", this));
     columns->addWidget(new StatePanel(playback, theme, this));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addLayout(columns, 1);
-    layout->addWidget(makeRule("across"));
+    layout->addWidget(makeRule("across", this));
     layout->addWidget(new TransportBar(playback, theme, this));
     addKeys();
     forwardFocus(this, m_steps);
@@ -63,18 +58,14 @@ QLayout* ReplayView::makeMiddle()
     middle->setContentsMargins(24, 10, 16, 6);
     middle->setSpacing(6);
     QLabel* remarks =
-        makeLabel(visibleText(recording.remarks.join(QLatin1Char(' ')).left(recording::maxTextLength)),
-                  QStringLiteral("secondary"), this);
-    remarks->setObjectName(QStringLiteral("replayRemarks"));
-    remarks->setWordWrap(true);
+        makeParagraph(visibleText(recording.remarks.join(QLatin1Char(' ')).left(recording::maxTextLength)),
+                      QStringLiteral("secondary"), this, "replayRemarks");
     middle->addWidget(remarks);
     if (recording.source == recording::Source::Simulator || !m_playback.run().objections().empty())
         middle->addWidget(new ObjectionCard(m_playback, this));
     middle->addLayout(makeFilters());
     middle->addWidget(makeLanes(), 3);
-    m_sentence = makeLabel({}, QStringLiteral("body"), this);
-    m_sentence->setObjectName(QStringLiteral("replaySentence"));
-    m_sentence->setWordWrap(true);
+    m_sentence = makeParagraph({}, QStringLiteral("body"), this, "replaySentence");
     m_sentence->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_sentence->setFixedHeight(sentenceHeight);

@@ -31,8 +31,7 @@ ReplayWindow::ReplayWindow(Theme& theme, QString programFolder)
     setWindowIcon(QIcon(QStringLiteral(":/ringmaster/icon.png")));
     setOpeningSize(this);
     auto* central = new QWidget(this);
-    auto* rule = new QFrame(central);
-    rule->setProperty("rule", QStringLiteral("across"));
+    QFrame* rule = makeRule("across", central);
     m_pages = new QStackedWidget(central);
     m_pages->addWidget(makeNotice());
     auto* layout = new QVBoxLayout(central);
@@ -86,8 +85,8 @@ QWidget* ReplayWindow::makeTop()
     top->setAttribute(Qt::WA_StyledBackground);
     top->setFixedHeight(replayTopHeight);
     m_title = new ElidedLabel(QStringLiteral("body"), top);
-    m_cutShort = makeLabel(tr("The file is cut short: the run went on."), QStringLiteral("warning"), top);
-    m_cutShort->setObjectName(QStringLiteral("replayCutShort"));
+    m_cutShort = makeLabel(tr("The file is cut short: the run went on."), QStringLiteral("warning"), top,
+                           "replayCutShort");
     auto* row = new QHBoxLayout(top);
     row->setContentsMargins(24, 0, 12, 0);
     row->setSpacing(12);
@@ -113,9 +112,7 @@ QWidget* ReplayWindow::makeNotice()
 {
     auto* notice = new QWidget(this);
     m_headline = makeLabel({}, QStringLiteral("headline"), notice);
-    m_words = makeLabel({}, QStringLiteral("body"), notice);
-    m_words->setObjectName(QStringLiteral("replayNotice"));
-    m_words->setWordWrap(true);
+    m_words = makeParagraph({}, QStringLiteral("body"), notice, "replayNotice");
     m_words->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* column = new QVBoxLayout;
     column->addStretch(2);

@@ -45,8 +45,7 @@ ClustersWindow::ClustersWindow(Theme& theme, QWidget* parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(makeTop());
-    auto* rule = new QFrame(central);
-    rule->setProperty("rule", QStringLiteral("across"));
+    QFrame* rule = makeRule("across", central);
     layout->addWidget(rule);
     layout->addWidget(makeBody(), 1);
     setCentralWidget(central);
@@ -92,8 +91,7 @@ QWidget* ClustersWindow::makeTop()
     row->setContentsMargins(24, 0, 12, 0);
     row->addWidget(makeLabel(tr("Ringmaster"), QStringLiteral("headline"), top));
     row->addStretch(1);
-    auto* recording = new QPushButton(tr("Open a recording…"), top);
-    recording->setObjectName(QStringLiteral("openRecording"));
+    QPushButton* recording = makeButton(tr("Open a recording…"), top, "openRecording");
     recording->setProperty("kind", QStringLiteral("bar"));
     connect(recording, &QPushButton::clicked, this, &ClustersWindow::recordingAsked);
     row->addWidget(recording);
@@ -126,12 +124,8 @@ QWidget* ClustersWindow::makeBody()
 QWidget* ClustersWindow::makeClusters()
 {
     auto* left = new QWidget(this);
-    m_words = makeLabel({}, QStringLiteral("secondary"), left);
-    m_words->setObjectName(QStringLiteral("clustersWords"));
-    m_words->setWordWrap(true);
-    m_forgotten = makeLabel({}, QStringLiteral("body"), left);
-    m_forgotten->setObjectName(QStringLiteral("forgottenWords"));
-    m_forgotten->setWordWrap(true);
+    m_words = makeParagraph({}, QStringLiteral("secondary"), left, "clustersWords");
+    m_forgotten = makeParagraph({}, QStringLiteral("body"), left, "forgottenWords");
     m_forgotten->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_forgotten->hide();
     m_grid = new QGridLayout;

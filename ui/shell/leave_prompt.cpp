@@ -64,22 +64,20 @@ LeavePrompt::LeavePrompt(const LooseEnds& ends, QWidget* parent)
 
 void LeavePrompt::addText(const QString& text, const QString& role)
 {
-    QLabel* label = makeLabel(text, role, this);
-    label->setWordWrap(true);
+    QLabel* label = makeParagraph(text, role, this);
     layout()->addWidget(label);
 }
 
 QLayout* LeavePrompt::buildButtons(const LooseEnds& ends)
 {
     auto* buttons = new DialogButtons(this);
-    auto* leave = new QPushButton(ends.runningNodes.isEmpty() ? tr("Close") : tr("Leave them running"), this);
-    leave->setObjectName(QStringLiteral("leaveRunning"));
+    QPushButton* leave = makeButton(ends.runningNodes.isEmpty() ? tr("Close") : tr("Leave them running"),
+                                    this, "leaveRunning");
     connect(leave, &QPushButton::clicked, this,
             [this] { choose(m_heal != nullptr && m_heal->isChecked() ? Leaving::Healed : Leaving::AsItIs); });
     QPushButton* usual = leave;
     if (!ends.runningNodes.isEmpty()) {
-        usual = new QPushButton(tr("Stop them"), this);
-        usual->setObjectName(QStringLiteral("stopNodes"));
+        usual = makeButton(tr("Stop them"), this, "stopNodes");
         connect(usual, &QPushButton::clicked, this, [this] { choose(Leaving::Stopped); });
         buttons->addAct(leave);
     }

@@ -10,6 +10,7 @@
 #include "ui/shell/page_deck.h"
 #include "ui/shell/section_rail.h"
 #include "ui/shell/status_line.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/inspector_panel.h"
 
 #include <QBoxLayout>
@@ -61,8 +62,7 @@ void PageArea::build()
     m_across->setHandleWidth(1);
     m_across->setChildrenCollapsible(false);
     connect(m_across, &QSplitter::splitterMoved, this, [this] { m_columnWidth = m_forms->width(); });
-    auto* rule = new QFrame(this);
-    rule->setProperty("rule", u"down"_s);
+    QFrame* rule = makeRule("down", this);
     auto* columns = new QHBoxLayout(this);
     columns->setContentsMargins(0, 0, 0, 0);
     columns->setSpacing(0);

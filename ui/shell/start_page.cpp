@@ -27,16 +27,15 @@ constexpr int columnWidth = 560;
 StartPage::StartPage(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_title(makeLabel({}, QStringLiteral("title"), this))
-    , m_words(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_words(makeParagraph({}, QStringLiteral("secondary"), this))
     , m_nodes(new NodeListModel(this))
     , m_list(new QListView(this))
     , m_problem(new QPlainTextEdit(this))
     , m_retry(new QPushButton(tr("Try again"), this))
-    , m_freePorts(new QPushButton(remedyWords(NodeRemedy::FreePorts), this))
+    , m_freePorts(makeButton(remedyWords(NodeRemedy::FreePorts), this, "startOnFreePorts"))
     , m_continue(new QPushButton(tr("Continue with the running nodes"), this))
-    , m_clusters(new QPushButton(this))
+    , m_clusters(makeButton({}, this, "otherClusters"))
 {
-    m_words->setWordWrap(true);
     for (QLabel* label : {m_title, m_words})
         label->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_words->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -82,8 +81,6 @@ StartPage::StartPage(const Theme& theme, QWidget* parent)
     connect(m_freePorts, &QPushButton::clicked, this, &StartPage::freePortsAsked);
     connect(m_continue, &QPushButton::clicked, this, &StartPage::continueAsked);
     connect(m_clusters, &QPushButton::clicked, this, &StartPage::clustersAsked);
-    m_freePorts->setObjectName(QStringLiteral("startOnFreePorts"));
-    m_clusters->setObjectName(QStringLiteral("otherClusters"));
 }
 
 void StartPage::showStarting(const QList<NodeRow>& nodes, const QString& place, bool local,

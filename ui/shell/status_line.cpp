@@ -54,24 +54,18 @@ constexpr int messageMs = 8000;
 StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
-    , m_words(makeLabel({}, QStringLiteral("body"), this))
-    , m_more(new QPushButton(tr("More"), this))
-    , m_undo(new QPushButton(tr("Undo"), this))
+    , m_words(makeParagraph({}, QStringLiteral("body"), this, "statusWords"))
+    , m_more(makeLink(tr("More"), this, "statusMore"))
+    , m_undo(makeLink(tr("Undo"), this, "statusUndo"))
     , m_figures(makeLabel({}, QStringLiteral("secondary"), this))
     , m_marks(new NodeMarks(theme, this))
 {
     setProperty("ground", QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
     setFixedHeight(statusHeight);
-    m_words->setObjectName(QStringLiteral("statusWords"));
-    m_words->setWordWrap(true);
     m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_more->setObjectName(QStringLiteral("statusMore"));
-    m_more->setProperty("kind", QStringLiteral("link"));
     m_more->hide();
     connect(m_more, &QPushButton::clicked, this, &StatusLine::showWholeText);
-    m_undo->setObjectName(QStringLiteral("statusUndo"));
-    m_undo->setProperty("kind", QStringLiteral("link"));
     m_undo->setToolTip(tr("Takes back this write (Ctrl+Alt+Z)"));
     m_undo->setFocusPolicy(Qt::NoFocus); // or a page that hides hands it the focus, and Space undoes a write
     m_undo->hide();
@@ -237,9 +231,7 @@ void StatusLine::showWholeText()
     auto* popup = new QFrame(this, Qt::Popup);
     popup->setAttribute(Qt::WA_DeleteOnClose);
     popup->setProperty("card", QStringLiteral("panel"));
-    QLabel* words = makeLabel(m_fitted, QStringLiteral("body"), popup);
-    words->setObjectName(QStringLiteral("statusWholeText"));
-    words->setWordWrap(true);
+    QLabel* words = makeParagraph(m_fitted, QStringLiteral("body"), popup, "statusWholeText");
     words->setTextInteractionFlags(Qt::TextSelectableByMouse);
     (new QHBoxLayout(popup))->addWidget(words);
     popup->ensurePolished();

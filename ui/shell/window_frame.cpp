@@ -25,17 +25,6 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-QFrame* makeRule(QWidget* parent)
-{
-    auto* rule = new QFrame(parent);
-    rule->setProperty("rule", u"across"_s);
-    return rule;
-}
-
-} // namespace
-
 WindowFrame::WindowFrame(Session& session, const Theme& theme, NodeActs& acts, const QList<PageSpec>& pages,
                          QWidget* window)
     : QWidget(window)
@@ -72,9 +61,9 @@ void WindowFrame::build()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_top);
-    layout->addWidget(makeRule(this));
+    layout->addWidget(makeRule("across", this));
     layout->addWidget(m_middle, 1);
-    layout->addWidget(makeRule(this));
+    layout->addWidget(makeRule("across", this));
     layout->addWidget(m_status);
     // Otherwise the cluster's name would get the focus, because the other controls are disabled.
     m_start->setFocusPolicy(Qt::ClickFocus);

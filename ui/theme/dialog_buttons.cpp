@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/dialog_buttons.h"
 
+#include "ui/theme/style_sheet.h"
+
 #include <QDialog>
 #include <QPushButton>
 
@@ -8,9 +10,8 @@ namespace ringmaster {
 
 DialogButtons::DialogButtons(QDialog* dialog, const QString& cancelText)
     : m_dialog(dialog)
-    , m_cancel(new QPushButton(cancelText, dialog))
+    , m_cancel(makeButton(cancelText, dialog, "cancel"))
 {
-    m_cancel->setObjectName(QStringLiteral("cancel"));
     connect(m_cancel, &QPushButton::clicked, dialog, &QDialog::reject);
     setSpacing(8);
     addStretch(0); // takes the room that no aside asks for

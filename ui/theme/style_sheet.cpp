@@ -4,6 +4,7 @@
 #include <QHash>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QStyle>
 
 namespace ringmaster {
@@ -223,13 +224,42 @@ void setLook(QWidget* widget, const char* property, const QString& value)
         widget->setPalette(own);
 }
 
-QLabel* makeLabel(const QString& text, const QString& role, QWidget* parent)
+QLabel* makeLabel(const QString& text, const QString& role, QWidget* parent, const char* name)
 {
     auto* label = new QLabel(parent);
+    label->setObjectName(QLatin1String(name));
     label->setTextFormat(Qt::PlainText);
     label->setText(text);
     label->setProperty("role", role);
     return label;
+}
+
+QLabel* makeParagraph(const QString& text, const QString& role, QWidget* parent, const char* name)
+{
+    QLabel* label = makeLabel(text, role, parent, name);
+    label->setWordWrap(true);
+    return label;
+}
+
+QPushButton* makeButton(const QString& text, QWidget* parent, const char* name)
+{
+    auto* button = new QPushButton(text, parent);
+    button->setObjectName(QLatin1String(name));
+    return button;
+}
+
+QPushButton* makeLink(const QString& text, QWidget* parent, const char* name)
+{
+    QPushButton* link = makeButton(text, parent, name);
+    link->setProperty("kind", QStringLiteral("link"));
+    return link;
+}
+
+QFrame* makeRule(const char* direction, QWidget* parent)
+{
+    auto* rule = new QFrame(parent);
+    rule->setProperty("rule", QString::fromLatin1(direction));
+    return rule;
 }
 
 QString plainToolTip(const QString& text)

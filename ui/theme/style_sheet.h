@@ -11,7 +11,9 @@
 
 #include <QString>
 
+class QFrame;
 class QLabel;
+class QPushButton;
 class QWidget;
 
 namespace ringmaster {
@@ -22,8 +24,15 @@ QString styleSheet(const Palette& palette, const QString& family, const QString&
 void setLook(QWidget* widget, const char* property, const QString& value);
 
 // Creates a label that shows every text as plain text. role: "body", "strong", "headline", "title",
-// "figure", "section", "secondary", "good", "warning", "bad", "production", "mono".
-QLabel* makeLabel(const QString& text, const QString& role, QWidget* parent = nullptr);
+// "figure", "section", "secondary", "good", "warning", "bad", "production", "mono". name: the object name.
+QLabel* makeLabel(const QString& text, const QString& role, QWidget* parent = nullptr, const char* name = "");
+// A label that wraps its text.
+QLabel* makeParagraph(const QString& text, const QString& role, QWidget* parent, const char* name = "");
+QPushButton* makeButton(const QString& text, QWidget* parent, const char* name);
+// A button that looks like a link.
+QPushButton* makeLink(const QString& text, QWidget* parent, const char* name = "");
+// A thin line. direction: "across" or "down".
+QFrame* makeRule(const char* direction, QWidget* parent);
 
 // Returns a wrapped tool tip that shows the text unchanged. Otherwise Qt might interpret it as rich text.
 QString plainToolTip(const QString& text);

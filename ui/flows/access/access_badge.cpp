@@ -34,13 +34,10 @@ AccessBadge::AccessBadge(Session& session, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_poll(session, [this] { showNotices(); })
-    , m_insecure(makeLabel({}, u"production"_s, this))
-    , m_expiry(makeLabel({}, u"warning"_s, this))
-    , m_user(new QPushButton(this))
+    , m_insecure(makeLabel({}, u"production"_s, this, "insecureNotice"))
+    , m_expiry(makeLabel({}, u"warning"_s, this, "expiryNotice"))
+    , m_user(makeButton({}, this, "signedInAs"))
 {
-    m_insecure->setObjectName(u"insecureNotice"_s);
-    m_expiry->setObjectName(u"expiryNotice"_s);
-    m_user->setObjectName(u"signedInAs"_s);
     m_user->setProperty("kind", u"bar"_s);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

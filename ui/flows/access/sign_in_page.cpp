@@ -43,19 +43,16 @@ SignInPage::SignInPage(ClusterAccess& access, const Theme& theme, QWidget* paren
     : QWidget(parent)
     , m_access(access)
     , m_button(new RequestButton(tr("Sign in"), u"primary"_s, theme, this))
-    , m_problem(makeLabel({}, u"bad"_s, this))
+    , m_problem(makeParagraph({}, u"bad"_s, this, "signInProblem"))
     , m_proofs(new QButtonGroup(this))
     , m_proofFields(new QStackedWidget(this))
 {
     setObjectName(u"signInPage"_s);
-    m_problem->setObjectName(u"signInProblem"_s);
-    m_problem->setWordWrap(true);
     QLabel* words =
-        makeLabel(tr("The cluster at %1 is closed. The window asks once: it exchanges a password for "
-                     "an access token, and keeps only that.")
-                      .arg(access.place()),
-                  u"secondary"_s, this);
-    words->setWordWrap(true);
+        makeParagraph(tr("The cluster at %1 is closed. The window asks once: it exchanges a password for "
+                         "an access token, and keeps only that.")
+                          .arg(access.place()),
+                      u"secondary"_s, this);
     auto* column = new QWidget(this);
     column->setFixedWidth(signInWidth);
     auto* inner = new QVBoxLayout(column);

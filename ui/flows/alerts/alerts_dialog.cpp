@@ -32,8 +32,7 @@ QString urlTextOf(const std::optional<AlertChannel>& channel)
 
 QLabel* makeAlertsParagraph(const QString& text, QWidget* parent)
 {
-    QLabel* label = makeLabel(text, u"secondary"_s, parent);
-    label->setWordWrap(true);
+    QLabel* label = makeParagraph(text, u"secondary"_s, parent);
     label->setFixedWidth(alertsDialogWidth);
     return label;
 }

@@ -26,13 +26,11 @@ AlertsLink::AlertsLink(Session& session, const Theme& theme, QWidget* parent)
     , m_session(session)
     , m_theme(theme)
     , m_words(new ElidedLabel(u"secondary"_s, this))
-    , m_change(new QPushButton(this))
+    , m_change(makeLink({}, this, "changeAlerts"))
     , m_alerts(session.source().client())
 {
     m_words->setObjectName(u"alertsLine"_s);
     m_words->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_change->setObjectName(u"changeAlerts"_s);
-    m_change->setProperty("kind", u"link"_s);
     m_change->setAccessibleName(tr("Change the alerts"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

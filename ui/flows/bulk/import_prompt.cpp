@@ -38,11 +38,11 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
     , m_onConflict(new QComboBox(this))
     , m_ordinary(new QCheckBox(tr("Import keys that were exported as strict as ordinary keys"), this))
     , m_records(new QTreeWidget(this))
-    , m_count(makeLabel({}, u"strong"_s, this))
-    , m_notes(makeLabel({}, {}, this))
-    , m_doubts(makeLabel({}, u"warning"_s, this))
-    , m_problem(makeLabel({}, u"bad"_s, this))
-    , m_import(new QPushButton(tr("Import"), this))
+    , m_count(makeLabel({}, u"strong"_s, this, "importCount"))
+    , m_notes(makeParagraph({}, {}, this, "importNotes"))
+    , m_doubts(makeParagraph({}, u"warning"_s, this, "importDoubts"))
+    , m_problem(makeParagraph({}, u"bad"_s, this))
+    , m_import(makeButton(tr("Import"), this, "importNow"))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Import keys"));
@@ -54,18 +54,11 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
     conflicts->addRow(tr("If a key has a value"), m_onConflict);
     conflicts->addRow(m_ordinary);
     m_ordinary->setObjectName(u"importOrdinary"_s);
-    m_notes->setObjectName(u"importNotes"_s);
-    m_notes->setWordWrap(true);
     m_records->setObjectName(u"importRecords"_s);
     m_records->setAccessibleName(tr("The first records"));
     m_records->setHeaderLabels({tr("Key"), tr("Value")});
     m_records->setRootIsDecorated(false);
     m_records->setColumnWidth(0, 220);
-    m_count->setObjectName(u"importCount"_s);
-    m_doubts->setObjectName(u"importDoubts"_s);
-    m_doubts->setWordWrap(true);
-    m_problem->setWordWrap(true);
-    m_import->setObjectName(u"importNow"_s);
     connect(m_import, &QPushButton::clicked, this, &QDialog::accept);
     auto* buttons = new DialogButtons(this);
     buttons->addAside(new CommandLink(

@@ -56,15 +56,13 @@ QString outcomeWords(const JobVerb& verb, const BulkReport& report)
 
 JobBar::JobBar(QWidget* parent)
     : QWidget(parent)
-    , m_words(makeLabel({}, QStringLiteral("body"), this))
+    , m_words(makeParagraph({}, QStringLiteral("body"), this, "jobWords"))
     , m_progress(new QProgressBar(this))
-    , m_undo(new QPushButton(tr("Undo"), this))
+    , m_undo(makeButton(tr("Undo"), this, "undoDelete"))
     , m_cancel(new QPushButton(tr("Cancel"), this))
     , m_why(new QPushButton(tr("Which keys…"), this))
     , m_close(new QPushButton(tr("Close"), this))
 {
-    m_words->setObjectName(QStringLiteral("jobWords"));
-    m_words->setWordWrap(true);
     m_progress->setRange(0, 1000);
     m_progress->setTextVisible(false);
     m_progress->setMaximumWidth(160);
@@ -81,7 +79,6 @@ JobBar::JobBar(QWidget* parent)
     new PartCommand(
         tr("The last import, export or delete"), [this] { return m_verb.command; }, this);
     connect(m_cancel, &QPushButton::clicked, this, &JobBar::cancel);
-    m_undo->setObjectName(QStringLiteral("undoDelete"));
     connect(m_undo, &QPushButton::clicked, this, &JobBar::undoAsked);
     connect(m_why, &QPushButton::clicked, this, &JobBar::showFailures);
     connect(m_close, &QPushButton::clicked, this, &QWidget::hide);

@@ -21,27 +21,21 @@ using namespace Qt::StringLiterals;
 RedisPrompt::RedisPrompt(ClusterSource& source, std::function<QList<QUrl>()> nodes, QWidget* parent)
     : QDialog(parent)
     , m_nodes(std::move(nodes))
-    , m_count(makeLabel({}, u"strong"_s, this))
+    , m_count(makeParagraph({}, u"strong"_s, this, "redisCount"))
     , m_details(new QPlainTextEdit(this))
-    , m_problem(makeLabel({}, u"bad"_s, this))
-    , m_compare(new QPushButton(tr("Compare"), this))
-    , m_import(new QPushButton(tr("Import"), this))
+    , m_problem(makeParagraph({}, u"bad"_s, this, "redisProblem"))
+    , m_compare(makeButton(tr("Compare"), this, "compareRedis"))
+    , m_import(makeButton(tr("Import"), this, "importRedis"))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Import from Redis"));
     resize(680, 580);
-    m_count->setObjectName(u"redisCount"_s);
-    m_count->setWordWrap(true);
     m_details->setObjectName(u"redisDetails"_s);
     m_details->setAccessibleName(tr("What cannot come along"));
     m_details->setPlaceholderText(
         tr("Keys that cannot be imported, and commands that Ringmaster lacks, appear here."));
     m_details->setReadOnly(true);
     m_details->setTabChangesFocus(true);
-    m_problem->setObjectName(u"redisProblem"_s);
-    m_problem->setWordWrap(true);
-    m_compare->setObjectName(u"compareRedis"_s);
-    m_import->setObjectName(u"importRedis"_s);
     connect(m_compare, &QPushButton::clicked, this, &RedisPrompt::compare);
     connect(m_import, &QPushButton::clicked, this, &RedisPrompt::askImport);
     auto* layout = new QVBoxLayout(this);

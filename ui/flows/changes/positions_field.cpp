@@ -62,12 +62,11 @@ QList<int> positionsOfTokens(const QList<Slot>& tokens, Partitioner partitioner)
 
 PositionsField::PositionsField(QWidget* parent)
     : QWidget(parent)
-    , m_label(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_label(makeParagraph({}, QStringLiteral("secondary"), this))
     , m_text(new QLineEdit(this))
     , m_error(makeLabel({}, QStringLiteral("bad"), this))
 {
     m_label->setBuddy(m_text);
-    m_label->setWordWrap(true);
     m_text->setObjectName(QStringLiteral("tokenPositions"));
     m_text->setProperty("data", QStringLiteral("true"));
     m_error->hide();

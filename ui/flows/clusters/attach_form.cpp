@@ -21,15 +21,13 @@ AttachForm::AttachForm(const Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_address(new QLineEdit(this))
     , m_button(new RequestButton(tr("Attach"), QString(), theme, this))
-    , m_problem(makeLabel({}, QStringLiteral("bad"), this))
+    , m_problem(makeParagraph({}, QStringLiteral("bad"), this, "attachProblem"))
 {
     setProperty("card", QStringLiteral("panel"));
     m_address->setObjectName(QStringLiteral("attachAddress"));
     m_address->setAccessibleName(tr("Address of a node"));
     m_address->setPlaceholderText(tr("address of any of its nodes, as host:port"));
     m_button->setObjectName(QStringLiteral("attachButton"));
-    m_problem->setObjectName(QStringLiteral("attachProblem"));
-    m_problem->setWordWrap(true);
     m_problem->hide();
     auto* row = new QHBoxLayout;
     row->setSpacing(8);

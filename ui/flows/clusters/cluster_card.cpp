@@ -28,10 +28,9 @@ ClusterCard::ClusterCard(const Theme& theme, QWidget* parent)
     , m_production(makeLabel(tr("production"), QStringLiteral("production"), this))
     , m_where(new ElidedLabel(QStringLiteral("secondary"), this))
     , m_headline(makeLabel({}, QStringLiteral("strong"), this))
-    , m_detail(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_detail(makeParagraph({}, QStringLiteral("secondary"), this))
 {
     setProperty("card", QStringLiteral("panel"));
-    m_detail->setWordWrap(true);
     m_detail->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_detail->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* title = new QHBoxLayout;

@@ -82,11 +82,10 @@ MarkPrompt::MarkPrompt(const ClusterMark& mark, const Theme& theme, QWidget* par
     auto* hues = new QHBoxLayout;
     m_hues = addHueChoice(hues, theme, mark.hue, this);
     hues->addStretch(1);
-    auto* words =
-        makeLabel(tr("Acts that destroy data or remove a node then want the name typed. The mark stays "
-                     "on this machine; the cluster does not learn of it."),
-                  QStringLiteral("secondary"), this);
-    words->setWordWrap(true);
+    QLabel* words =
+        makeParagraph(tr("Acts that destroy data or remove a node then want the name typed. The mark stays "
+                         "on this machine; the cluster does not learn of it."),
+                      QStringLiteral("secondary"), this);
     auto* buttons = new DialogButtons(this);
     QPushButton* save = buttons->addAccept(tr("Save"), QStringLiteral("saveMark"));
     auto* layout = new QVBoxLayout(this);

@@ -56,12 +56,9 @@ NewClusterForm::NewClusterForm(QWidget* parent)
     rare->hide();
     connect(more, &DetailsLink::toggled, rare, &QWidget::setVisible);
     addRareFields(rare);
-    m_problem = makeLabel({}, QStringLiteral("bad"), this);
-    m_problem->setObjectName(QStringLiteral("newClusterProblem"));
-    m_problem->setWordWrap(true);
+    m_problem = makeParagraph({}, QStringLiteral("bad"), this, "newClusterProblem");
     m_problem->hide();
-    m_create = new QPushButton(tr("Create and open"), this);
-    m_create->setObjectName(QStringLiteral("createCluster"));
+    m_create = makeButton(tr("Create and open"), this, "createCluster");
     m_create->setProperty("kind", QStringLiteral("primary"));
     forwardFocus(this, m_create);
     auto* layout = new QVBoxLayout(this);
@@ -150,8 +147,7 @@ QWidget* NewClusterForm::makeCopies()
     m_replicas = add(tr("N"), QStringLiteral("newReplicas"), tr("Nodes that hold each key"));
     m_readQuorum = add(tr("R"), QStringLiteral("newReadQuorum"), tr("Answers that a read waits for"));
     m_writeQuorum = add(tr("W"), QStringLiteral("newWriteQuorum"), tr("Nodes that must store a write"));
-    m_meaning = makeLabel({}, QStringLiteral("secondary"), owner);
-    m_meaning->setWordWrap(true);
+    m_meaning = makeParagraph({}, QStringLiteral("secondary"), owner);
     row->addWidget(m_meaning, 1);
     return owner;
 }

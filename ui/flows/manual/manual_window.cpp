@@ -36,8 +36,8 @@ ManualWindow::ManualWindow(const Theme& theme, QWidget* parent)
     , m_find(new QLineEdit(this))
     , m_list(new QListWidget(this))
     , m_text(new QTextBrowser(this))
-    , m_back(new QPushButton(tr("Back"), this))
-    , m_note(makeLabel({}, u"secondary"_s, this))
+    , m_back(makeButton(tr("Back"), this, "manualBack"))
+    , m_note(makeParagraph({}, u"secondary"_s, this, "manualNote"))
 {
     setWindowTitle(tr("Ringmaster manual"));
     setObjectName(u"manualWindow"_s);
@@ -89,10 +89,7 @@ void ManualWindow::build()
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
     m_text->setFocusPolicy(Qt::StrongFocus);
     m_text->document()->setDocumentMargin(24);
-    m_back->setObjectName(u"manualBack"_s);
     m_back->setShortcut(QKeySequence::Back);
-    m_note->setObjectName(u"manualNote"_s);
-    m_note->setWordWrap(true);
     for (QWidget* part : std::initializer_list<QWidget*>{m_find, m_list})
         part->setFixedWidth(chapterListWidth);
     auto* grid = new QGridLayout(this);

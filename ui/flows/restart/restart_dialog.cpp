@@ -38,17 +38,14 @@ RestartDialog::RestartDialog(Session& session, const Theme& theme, QWidget* pare
     : QDialog(parent)
     , m_session(session)
     , m_table(new TextTable(theme, {{tr("Node"), 150}, {tr("Version"), 110}, {tr("Restart")}}, this))
-    , m_status(makeLabel({}, QStringLiteral("body"), this))
-    , m_start(new QPushButton(tr("Restart all nodes"), this))
+    , m_status(makeParagraph({}, QStringLiteral("body"), this, "restartStatus"))
+    , m_start(makeButton(tr("Restart all nodes"), this, "startRestart"))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Rolling restart"));
     m_table->setAccessibleName(tr("Nodes and their restarts"));
     m_table->setEmptyText(tr("No node of the cluster has answered yet."));
-    m_status->setObjectName(QStringLiteral("restartStatus"));
-    m_status->setWordWrap(true);
     m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_start->setObjectName(QStringLiteral("startRestart"));
     buildLayout();
     connect(m_cancel, &QPushButton::clicked, this, &RestartDialog::cancelOrClose);
     connect(m_start, &QPushButton::clicked, this, &RestartDialog::confirmAndStart);
@@ -59,12 +56,11 @@ RestartDialog::RestartDialog(Session& session, const Theme& theme, QWidget* pare
 
 void RestartDialog::buildLayout()
 {
-    auto* explanation = makeLabel(
+    QLabel* explanation = makeParagraph(
         tr("A node restarts only while every key keeps its quorums without it. The next one follows when it "
            "serves again and has received the writes that it missed. Each node then runs the ringnode that "
            "is installed on its machine."),
         QStringLiteral("secondary"), this);
-    explanation->setWordWrap(true);
     m_status->setAlignment(Qt::AlignTop);
     m_status->setMinimumHeight(3 * m_status->fontMetrics().lineSpacing());
     auto* buttons = new DialogButtons(this);

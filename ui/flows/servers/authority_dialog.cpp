@@ -24,11 +24,10 @@ AuthorityDialog::AuthorityDialog(const QString& folder, const QString& cluster, 
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Save the authority"));
     QLabel* words =
-        makeLabel(tr("The authority's key is only on this machine. With a copy, another machine can "
-                     "add and retire nodes and renew certificates. Whoever has the copy can make "
-                     "an administrator's certificate, so keep it as you keep a password."),
-                  u"secondary"_s, this);
-    words->setWordWrap(true);
+        makeParagraph(tr("The authority's key is only on this machine. With a copy, another machine can "
+                         "add and retire nodes and renew certificates. Whoever has the copy can make "
+                         "an administrator's certificate, so keep it as you keep a password."),
+                      u"secondary"_s, this);
     words->setFixedWidth(520);
     auto* path = new PathField(PathField::Kind::Folder, this);
     QLineEdit* line = path->line();
@@ -36,8 +35,7 @@ AuthorityDialog::AuthorityDialog(const QString& folder, const QString& cluster, 
     line->setAccessibleName(tr("A new or empty folder"));
     line->setText(QDir::home().filePath(cluster + u"-authority"_s));
     auto* problem = new LongText("authorityProblem", 100, this);
-    auto* save = new QPushButton(tr("Save"), this);
-    save->setObjectName(u"saveAuthority"_s);
+    QPushButton* save = makeButton(tr("Save"), this, "saveAuthority");
     const auto command = [folder, line] {
         return shellCommand(
             {u"ringctl"_s, u"cluster"_s, u"save-authority"_s, line->text(), u"--dir"_s, folder});

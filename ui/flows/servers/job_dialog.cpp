@@ -37,7 +37,7 @@ JobDialog::JobDialog(JobSetup setup, const Theme& theme, QWidget* parent)
     , m_plan(new JobPlanView(theme, this))
     , m_naming(new QWidget(this))
     , m_name(new QLineEdit(m_naming))
-    , m_proceed(new QPushButton(this))
+    , m_proceed(makeButton({}, this, "proceedJob"))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"jobDialog"_s);
@@ -75,8 +75,7 @@ JobDialog::~JobDialog() = default;
 
 void JobDialog::buildLayout()
 {
-    QLabel* explanation = makeLabel(jobWordsOf(m_setup.request).explanation, u"secondary"_s, this);
-    explanation->setWordWrap(true);
+    QLabel* explanation = makeParagraph(jobWordsOf(m_setup.request).explanation, u"secondary"_s, this);
     explanation->setFixedWidth(jobDialogWidth);
     auto* warning = new LongText("jobWarning", mostWarningHeight, this);
     warning->setText(m_setup.warning, m_setup.losesData ? u"bad"_s : u"body"_s);
@@ -114,7 +113,6 @@ QLayout* JobDialog::buildButtons()
     m_close = buttons->cancelButton();
     m_close->setObjectName(u"closeJob"_s);
     m_close->disconnect(this); // it pauses a running job, and leaves the dialog open
-    m_proceed->setObjectName(u"proceedJob"_s);
     buttons->addAside(new CommandLink([this] { return command(); }, this));
     buttons->addMain(m_proceed);
     buttons->pressOnReturn(nullptr); // until showState() knows that the job is harmless

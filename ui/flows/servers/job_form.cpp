@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/servers/node_settings.h"
 #include "ui/flows/servers/path_field.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/widgets/settings/settings_button.h"
 
 #include <QBoxLayout>
@@ -32,7 +33,7 @@ JobForm::JobForm(JobRequest request, NodeSettings present, QWidget* parent)
     , m_options(new QWidget(this))
     , m_mainGrid(new QGridLayout(m_main), m_main)
     , m_optionsGrid(new QGridLayout(m_options), m_options)
-    , m_fold(new QPushButton(tr("More options"), this))
+    , m_fold(makeLink(tr("More options"), this, "jobOptions"))
 {
     const JobFieldSet fields = fieldsOf(m_request);
     const JobTexts texts = textsOf(m_request);
@@ -40,8 +41,6 @@ JobForm::JobForm(JobRequest request, NodeSettings present, QWidget* parent)
         addField(field, texts.value(field), m_mainGrid);
     for (const JobField field : fields.options)
         addField(field, texts.value(field), m_optionsGrid);
-    m_fold->setObjectName(QStringLiteral("jobOptions"));
-    m_fold->setProperty("kind", QStringLiteral("link"));
     m_fold->setCheckable(true);
     m_fold->setAutoDefault(false);
     m_fold->setHidden(fields.options.isEmpty());

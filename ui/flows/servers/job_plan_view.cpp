@@ -71,18 +71,16 @@ QString stateOfRun(const JobRun& run)
 
 JobPlanView::JobPlanView(const Theme& theme, QWidget* parent)
     : QWidget(parent)
-    , m_state(makeLabel({}, QStringLiteral("strong"), this))
+    , m_state(makeLabel({}, QStringLiteral("strong"), this, "jobState"))
     , m_bars(new StageBars(theme, this))
     , m_steps(new TextTable(theme, {{tr("Where"), 130}, {tr("Step")}}, this))
     , m_notes(new LongText("jobNotes", mostNotesHeight, this))
     , m_problem(new LongText("jobProblem", mostProblemHeight, this))
 {
-    m_state->setObjectName(QStringLiteral("jobState"));
     m_steps->setObjectName(QStringLiteral("jobSteps"));
     m_steps->setAccessibleName(tr("Steps of the job"));
     m_steps->horizontalHeader()->hide();
-    auto* rule = new QFrame(this);
-    rule->setProperty("rule", QStringLiteral("across"));
+    QFrame* rule = makeRule("across", this);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 0);
     layout->setSpacing(8);

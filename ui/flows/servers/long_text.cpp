@@ -10,11 +10,10 @@ namespace ringmaster {
 
 LongText::LongText(const char* name, int mostHeight, QWidget* parent)
     : QScrollArea(parent)
-    , m_label(makeLabel({}, QStringLiteral("body"), this))
+    , m_label(makeParagraph({}, QStringLiteral("body"), this))
     , m_mostHeight(mostHeight)
 {
     m_label->setObjectName(QLatin1String(name));
-    m_label->setWordWrap(true);
     m_label->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_label->setMinimumWidth(1); // a long path must not widen it

@@ -22,17 +22,11 @@ ServersForm::ServersForm(const Theme& theme, QWidget* parent)
 {
     setProperty("card", u"panel"_s);
     QLabel* words =
-        makeLabel(tr("They need only sshd: no root, no packages, no internet."), u"secondary"_s, this);
-    words->setWordWrap(true);
-    auto* check = new QPushButton(tr("Check the servers"), this);
-    check->setObjectName(u"checkServers"_s);
+        makeParagraph(tr("They need only sshd: no root, no packages, no internet."), u"secondary"_s, this);
+    QPushButton* check = makeButton(tr("Check the servers"), this, "checkServers");
     check->setProperty("kind", u"primary"_s);
-    auto* adopt = new QPushButton(tr("Take over a cluster…"), this);
-    adopt->setObjectName(u"takeOver"_s);
-    adopt->setProperty("kind", u"link"_s);
-    auto* rebuild = new QPushButton(tr("Rebuild from a backup…"), this);
-    rebuild->setObjectName(u"rebuildCluster"_s);
-    rebuild->setProperty("kind", u"link"_s);
+    QPushButton* adopt = makeLink(tr("Take over a cluster…"), this, "takeOver");
+    QPushButton* rebuild = makeLink(tr("Rebuild from a backup…"), this, "rebuildCluster");
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(check);
     buttons->addStretch(1);

@@ -92,8 +92,7 @@ SshQuestionDialog::SshQuestionDialog(const SshQuestion& question, QWidget* paren
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);
     const auto addText = [&](const QString& text, const QString& role) {
-        QLabel* label = makeLabel(text, role, this);
-        label->setWordWrap(true);
+        QLabel* label = makeParagraph(text, role, this);
         label->setFixedWidth(sshPromptWidth);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         layout->addWidget(label);

@@ -35,10 +35,8 @@ BackupList::BackupList(const Theme& theme, QWidget* parent)
     m_table->setObjectName(u"backupList"_s);
     m_table->allowSorting();
     m_table->setAccessibleName(tr("Backups"));
-    m_details = makeLabel({}, u"secondary"_s, this);
-    m_details->setWordWrap(true);
-    m_verify = new QPushButton(tr("Verify"), this);
-    m_verify->setObjectName(u"verifyBackup"_s);
+    m_details = makeParagraph({}, u"secondary"_s, this);
+    m_verify = makeButton(tr("Verify"), this, "verifyBackup");
     connect(m_table, &TextTable::chosen, this, &BackupList::showChosen);
     connect(m_table, &TextTable::opened, this, &BackupList::opened);
     const auto command = [this] { // needs no cluster, so it gets no address

@@ -84,8 +84,7 @@ QLayout* BackupsPage::buildFolderRow()
     m_folderField->setProperty("data", true);
     m_folderField->setAccessibleName(tr("The folder of the backups"));
     m_browse = new QPushButton(tr("Choose…"), this);
-    m_backUp = new QPushButton(tr("Back up now"), this);
-    m_backUp->setObjectName(u"backUp"_s);
+    m_backUp = makeButton(tr("Back up now"), this, "backUp");
     m_backUp->setProperty("kind", u"primary"_s);
     connect(m_folderField, &QLineEdit::editingFinished, this, &BackupsPage::takeTypedFolder);
     connect(m_browse, &QPushButton::clicked, this, &BackupsPage::browse);
@@ -105,16 +104,13 @@ QLayout* BackupsPage::buildFolderRow()
 
 QLayout* BackupsPage::buildStatusRow()
 {
-    m_status = makeLabel({}, u"secondary"_s, this);
-    m_status->setObjectName(u"backupStatus"_s);
-    m_status->setWordWrap(true);
+    m_status = makeParagraph({}, u"secondary"_s, this, "backupStatus");
     m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_progress = new QProgressBar(this);
     m_progress->setRange(0, segmentCount);
     m_progress->setTextVisible(false);
     m_progress->setFixedWidth(240);
-    m_cancel = new QPushButton(tr("Cancel"), this);
-    m_cancel->setObjectName(u"cancelBackup"_s);
+    m_cancel = makeButton(tr("Cancel"), this, "cancelBackup");
     m_progress->hide();
     m_cancel->hide();
     connect(m_cancel, &QPushButton::clicked, this, &BackupsPage::cancel);

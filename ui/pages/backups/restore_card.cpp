@@ -57,8 +57,7 @@ QLayout* RestoreCard::buildModes()
         m_modes->addButton(button, int(mode));
         m_forecasts[mode] = new ElidedLabel(u"secondary"_s, this);
         m_forecasts[mode]->setObjectName(name + u"Forecast"_s);
-        QLabel* explanation = makeLabel(meaning, u"secondary"_s, this);
-        explanation->setWordWrap(true);
+        QLabel* explanation = makeParagraph(meaning, u"secondary"_s, this);
         explanation->setContentsMargins(28, 0, 0, 4);
         grid->addWidget(button, row, 0);
         grid->addWidget(m_forecasts[mode], row++, 1);
@@ -120,10 +119,8 @@ QLayout* RestoreCard::buildActs()
 {
     m_caveat = new ElidedLabel(u"warning"_s, this);
     m_caveat->setObjectName(u"restoreCaveat"_s);
-    m_compare = new QPushButton(tr("Preview"), this);
-    m_compare->setObjectName(u"previewRestore"_s);
-    m_restore = new QPushButton(tr("Restore…"), this);
-    m_restore->setObjectName(u"restore"_s);
+    m_compare = makeButton(tr("Preview"), this, "previewRestore");
+    m_restore = makeButton(tr("Restore…"), this, "restore");
     m_restore->setProperty("kind", u"primary"_s);
     ClusterSource& source = m_context.session.source();
     const auto arguments = [this] { return BackupTexts::restoreArguments(m_choice, options()); };

@@ -4,6 +4,7 @@
 #include "nodecore/admin/servers/backup_duty.h"
 #include "ui/session/servers/backup_words.h"
 #include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -39,15 +40,15 @@ ServerBackupsCard::ServerBackupsCard(const PageContext& context, QWidget* parent
           context.theme,
           {{tr("Server"), 160}, {tr("Kept"), 64, Qt::AlignRight}, {tr("Last backup")}, {tr("Hand-over")}},
           this))
-    , m_fetch(makeButton({}, "fetchBackups"))
+    , m_fetch(makeButton({}, this, "fetchBackups"))
 {
     m_table->setObjectName(u"serverBackups"_s);
     m_table->setAccessibleName(tr("The backups on the servers"));
     body()->setSpacing(4);
     body()->addWidget(m_table);
-    QPushButton* now = makeButton(tr("Back up there…"), "backUpOnServers");
-    QPushButton* schedule = makeButton(tr("Schedule…"), "scheduleBackups");
-    QPushButton* rebuild = makeButton(tr("Rebuild…"), "rebuildCluster");
+    QPushButton* now = makeButton(tr("Back up there…"), this, "backUpOnServers");
+    QPushButton* schedule = makeButton(tr("Schedule…"), this, "scheduleBackups");
+    QPushButton* rebuild = makeButton(tr("Rebuild…"), this, "rebuildCluster");
     rebuild->setToolTip(tr("Brings the cluster back on new servers, after all of its own were lost."));
     for (QPushButton* link : {now, schedule, rebuild}) {
         link->setProperty("kind", u"link"_s);

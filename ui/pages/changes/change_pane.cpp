@@ -40,15 +40,11 @@ ChangePane::ChangePane(const PageContext& context, QWidget* parent)
     : QWidget(parent)
     , m_context(context)
     , m_title(new ElidedLabel(u"headline"_s, this))
-    , m_open(new QPushButton(tr("Open the key"), this))
-    , m_facts(makeLabel({}, u"secondary"_s, this))
-    , m_caption(makeLabel({}, u"secondary"_s, this))
+    , m_open(makeLink(tr("Open the key"), this))
+    , m_facts(makeLabel({}, u"secondary"_s, this, "changeFacts"))
+    , m_caption(makeParagraph({}, u"secondary"_s, this, "changeCaption"))
     , m_difference(new DiffView(context.theme, this))
 {
-    m_open->setProperty("kind", u"link"_s);
-    m_caption->setObjectName(u"changeCaption"_s);
-    m_caption->setWordWrap(true);
-    m_facts->setObjectName(u"changeFacts"_s);
     m_facts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);

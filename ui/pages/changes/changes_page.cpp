@@ -57,9 +57,9 @@ ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
     , m_prefix(new QLineEdit(this))
-    , m_pause(new QPushButton(tr("Pause"), this))
-    , m_settings(new QPushButton(tr("Turn the log on…"), this))
-    , m_state(makeLabel({}, u"secondary"_s, this))
+    , m_pause(makeButton(tr("Pause"), this, "pauseChanges"))
+    , m_settings(makeButton(tr("Turn the log on…"), this, "turnLogOn"))
+    , m_state(makeParagraph({}, u"secondary"_s, this, "changesState"))
     , m_table(new TextTable(context.theme, {{tr("Written"), 110}, {tr("Key")}, {tr("Value")}}, this))
     , m_pane(new ChangePane(context, this))
 {
@@ -89,11 +89,7 @@ void ChangesPage::build()
     m_prefix->setProperty("data", u"true"_s);
     m_prefix->setPlaceholderText(tr("Keys that begin with…"));
     m_prefix->setAccessibleName(tr("Prefix"));
-    m_settings->setObjectName(u"turnLogOn"_s);
-    m_pause->setObjectName(u"pauseChanges"_s);
     m_pause->setCheckable(true);
-    m_state->setObjectName(u"changesState"_s);
-    m_state->setWordWrap(true);
     m_table->allowSorting();
     m_table->setAccessibleName(tr("Changes"));
     const auto arguments = [this] {

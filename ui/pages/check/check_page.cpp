@@ -76,8 +76,7 @@ CheckPage::CheckPage(const PageContext& context, QWidget* parent)
 
 void CheckPage::build()
 {
-    m_toggle = new QPushButton(this);
-    m_toggle->setObjectName(QStringLiteral("toggleCheck"));
+    m_toggle = makeButton({}, this, "toggleCheck");
     m_toggle->setToolTip(tr("Starts or stops the check (Ctrl+Shift+G)"));
     m_strict = new QCheckBox(tr("Strict keys"), this);
     m_strict->setObjectName(QStringLiteral("checkStrict"));

@@ -27,14 +27,6 @@ QString chanceWords(double chance)
     return StalenessCard::tr("%1 %").arg(std::floor(chance * 1000 + 1e-6) / 10, 0, 'f', chance < 1 ? 1 : 0);
 }
 
-QLabel* makeWrappedLabel(const QString& role, const QString& name, QWidget* parent)
-{
-    QLabel* label = makeLabel({}, role, parent);
-    label->setObjectName(name);
-    label->setWordWrap(true);
-    return label;
-}
-
 } // namespace
 
 StalenessCard::StalenessCard(const Theme& theme, const Session& session, StalenessWatch& watch,
@@ -56,7 +48,7 @@ StalenessCard::StalenessCard(const Theme& theme, const Session& session, Stalene
     layout->setSpacing(8);
     layout->addWidget(makeLabel(tr("How fresh is a read?"), QStringLiteral("headline"), this));
     layout->addLayout(columns, 1);
-    m_basis = makeWrappedLabel(QStringLiteral("secondary"), QStringLiteral("forecastBasis"), this);
+    m_basis = makeParagraph({}, QStringLiteral("secondary"), this, "forecastBasis");
     layout->addWidget(m_basis);
 
     connect(m_chart, &FreshnessChart::waitChanged, this, &StalenessCard::showFigures);
@@ -74,12 +66,10 @@ QVBoxLayout* StalenessCard::makeDial()
     m_read = addQuorumRow(tr("R"), dial);
     m_write = addQuorumRow(tr("W"), dial);
     dial->addLayout(makeFigures());
-    m_measure = new QPushButton(this);
-    m_measure->setObjectName(QStringLiteral("measure"));
+    m_measure = makeButton({}, this, "measure");
     m_measure->setToolTip(tr("Writes and reads keys of its own with this setting (Ctrl+M)"));
     connect(m_measure, &QPushButton::clicked, this, &StalenessCard::measureToggled);
-    m_forget = new QPushButton(tr("Clear"), this);
-    m_forget->setProperty("kind", QStringLiteral("link"));
+    m_forget = makeLink(tr("Clear"), this);
     m_forget->setToolTip(tr("Forgets the measurements and follows the latest traces again"));
     connect(m_forget, &QPushButton::clicked, &m_watch, &StalenessWatch::forgetMeasurements);
     auto* acts = new QHBoxLayout;
@@ -94,9 +84,9 @@ QVBoxLayout* StalenessCard::makeDial()
 
 QVBoxLayout* StalenessCard::makeFigures()
 {
-    m_question = makeWrappedLabel(QStringLiteral("strong"), QStringLiteral("freshQuestion"), this);
-    m_predicted = makeWrappedLabel(QStringLiteral("title"), QStringLiteral("predicted"), this);
-    m_measured = makeWrappedLabel(QStringLiteral("title"), QStringLiteral("measured"), this);
+    m_question = makeParagraph({}, QStringLiteral("strong"), this, "freshQuestion");
+    m_predicted = makeParagraph({}, QStringLiteral("title"), this, "predicted");
+    m_measured = makeParagraph({}, QStringLiteral("title"), this, "measured");
     auto* both = new QGridLayout;
     both->setVerticalSpacing(0);
     both->addWidget(m_predicted, 0, 0);
@@ -114,8 +104,7 @@ StalenessCard::QuorumRow StalenessCard::addQuorumRow(const QString& letter, QVBo
     const QuorumRow row{.letter = letter,
                         .choices = new QButtonGroup(this),
                         .buttons = new QHBoxLayout,
-                        .price =
-                            makeWrappedLabel(QStringLiteral("secondary"), QStringLiteral("price"), this)};
+                        .price = makeParagraph({}, QStringLiteral("secondary"), this, "price")};
     row.buttons->setSpacing(4);
     row.buttons->addStretch(1);
     to->addLayout(row.buttons);

@@ -18,13 +18,10 @@ VerdictCard::VerdictCard(const Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_sign(makeLabel({}, QStringLiteral("body"), this))
-    , m_headline(makeLabel({}, QStringLiteral("headline"), this))
-    , m_details(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_headline(makeLabel({}, QStringLiteral("headline"), this, "checkVerdict"))
+    , m_details(makeParagraph({}, QStringLiteral("secondary"), this, "checkDetails"))
 {
     setProperty("card", QStringLiteral("panel"));
-    m_headline->setObjectName(QStringLiteral("checkVerdict"));
-    m_details->setObjectName(QStringLiteral("checkDetails"));
-    m_details->setWordWrap(true);
     m_details->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* head = new QHBoxLayout;
     head->setSpacing(8);
@@ -64,12 +61,9 @@ QFrame* VerdictCard::makeTile(Promise promise, const QString& name, const QStrin
 {
     auto* frame = new QFrame(this);
     frame->setProperty("card", QStringLiteral("true"));
-    QLabel* title = makeLabel(name, QStringLiteral("strong"), frame);
-    QLabel* count = makeLabel({}, QStringLiteral("title"), frame);
-    QLabel* counts = makeLabel(unit, QStringLiteral("secondary"), frame);
-    count->setObjectName(QStringLiteral("promiseCount"));
-    title->setWordWrap(true);
-    counts->setWordWrap(true);
+    QLabel* title = makeParagraph(name, QStringLiteral("strong"), frame);
+    QLabel* count = makeLabel({}, QStringLiteral("title"), frame, "promiseCount");
+    QLabel* counts = makeParagraph(unit, QStringLiteral("secondary"), frame);
     auto* layout = new QVBoxLayout(frame);
     layout->setContentsMargins(12, 8, 8, 8);
     layout->setSpacing(2);
@@ -87,11 +81,9 @@ QFrame* VerdictCard::makeTile(Promise promise, const QString& name, const QStrin
 QWidget* VerdictCard::makeWitnessPart()
 {
     m_witnessPart = new QWidget(this);
-    m_objection = makeLabel({}, QStringLiteral("strong"), m_witnessPart);
-    m_objection->setObjectName(QStringLiteral("objection"));
+    m_objection = makeLabel({}, QStringLiteral("strong"), m_witnessPart, "objection");
     m_timeline = new WitnessView(m_theme, m_witnessPart);
-    m_steps = makeLabel({}, QStringLiteral("mono"), m_witnessPart);
-    m_steps->setObjectName(QStringLiteral("witnessSteps"));
+    m_steps = makeLabel({}, QStringLiteral("mono"), m_witnessPart, "witnessSteps");
     for (QLabel* label : {m_objection, m_steps}) {
         label->setWordWrap(true);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);

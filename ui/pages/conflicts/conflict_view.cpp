@@ -93,17 +93,17 @@ QString exactWords(const QString& dot, const QList<ClientVersion>& versions, con
 
 ConflictView::ConflictView(const Theme& theme, QWidget* parent)
     : QWidget(parent)
-    , m_why(makeLabel({}, u"body"_s, this))
+    , m_why(makeParagraph({}, u"body"_s, this, "conflictWhy"))
     , m_details(new DetailsLink(tr("Exact dots and actors"), this))
-    , m_graphSwitch(new QPushButton(this))
+    , m_graphSwitch(makeLink({}, this, "conflictGraphSwitch"))
     , m_graph(new CausalityView(theme))
     , m_graphArea(new CausalityArea(m_graph, this))
     , m_clocks(new ClockTable(theme, this))
     , m_clockLine(new ClockTable(theme, this))
     , m_soleValue(new ValueView(theme, this))
     , m_merge(new MergeView(theme, this))
-    , m_write(new QPushButton(this))
-    , m_foot(makeLabel({}, u"secondary"_s, this))
+    , m_write(makeButton({}, this, "writeMerge"))
+    , m_foot(makeParagraph({}, u"secondary"_s, this, "mergeFoot"))
 {
     layOut();
     const auto write = [this] {
@@ -127,22 +127,15 @@ ConflictView::ConflictView(const Theme& theme, QWidget* parent)
 
 void ConflictView::layOut()
 {
-    m_why->setObjectName(u"conflictWhy"_s);
-    m_why->setWordWrap(true);
-    m_graphSwitch->setObjectName(u"conflictGraphSwitch"_s);
-    m_graphSwitch->setProperty("kind", u"link"_s);
     m_details->setObjectName(u"conflictDetails"_s);
     m_details->setProperty("kind", u"link"_s);
     m_details->setToolTip(plainToolTip(actorLegend()));
     m_clocks->setObjectName(u"conflictClocks"_s);
     m_clockLine->setForm(ClockTable::Form::OneLine);
     m_soleValue->setCaption(tr("The value"));
-    m_write->setObjectName(u"writeMerge"_s);
     m_write->setProperty("kind", u"primary"_s);
     m_write->setToolTip(tr(
         "Replaces these siblings (Ctrl+Return). A value that somebody writes meanwhile stays as a sibling."));
-    m_foot->setObjectName(u"mergeFoot"_s);
-    m_foot->setWordWrap(true);
     m_foot->setMinimumHeight(32); // no control moves for a second line
     auto* foot = new QHBoxLayout;
     foot->setSpacing(12);

@@ -61,14 +61,11 @@ ConflictsPage::ConflictsPage(const PageContext& context, QWidget* parent)
 void ConflictsPage::build()
 {
     m_right = new QStackedWidget(this);
-    m_empty = makeLabel({}, QStringLiteral("secondary"), this);
+    m_empty = makeParagraph({}, QStringLiteral("secondary"), this, "noConflict");
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setWordWrap(true);
-    m_empty->setObjectName(QStringLiteral("noConflict"));
     m_right->addWidget(m_empty);
     m_right->addWidget(buildConflict());
-    auto* rule = new QFrame(this);
-    rule->setProperty("rule", QStringLiteral("down"));
+    QFrame* rule = makeRule("down", this);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -82,9 +79,7 @@ QWidget* ConflictsPage::buildList()
 {
     auto* left = new QWidget(this);
     left->setFixedWidth(listWidth);
-    m_subtitle = makeLabel({}, QStringLiteral("secondary"), left);
-    m_subtitle->setWordWrap(true);
-    m_subtitle->setObjectName(QStringLiteral("conflictsSubtitle"));
+    m_subtitle = makeParagraph({}, QStringLiteral("secondary"), left, "conflictsSubtitle");
     m_list = new QListView(left);
     m_list->setObjectName(QStringLiteral("conflictList"));
     m_list->setAccessibleName(tr("Keys with siblings"));

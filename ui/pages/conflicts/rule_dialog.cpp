@@ -91,11 +91,11 @@ RuleDialog::RuleDialog(Session& session, QList<Key> keys, QWidget* parent)
     , m_session(session)
     , m_keys(std::move(keys))
     , m_rule(new QComboBox(this))
-    , m_about(makeLabel({}, u"secondary"_s, this))
+    , m_about(makeParagraph({}, u"secondary"_s, this))
     , m_table(new QTreeWidget(this))
-    , m_summary(makeLabel({}, u"strong"_s, this))
+    , m_summary(makeParagraph({}, u"strong"_s, this, "ruleSummary"))
     , m_progress(new QProgressBar(this))
-    , m_apply(new QPushButton(this))
+    , m_apply(makeButton({}, this, "applyRule"))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Resolve %1 by one rule").arg(keyCountWords(m_keys.size())));
@@ -121,7 +121,6 @@ void RuleDialog::offerRules()
 
 void RuleDialog::build()
 {
-    m_about->setWordWrap(true);
     m_table->setObjectName(u"rulePreview"_s);
     m_table->setAccessibleName(tr("What the rule makes of each key"));
     m_table->setHeaderLabels({tr("Key"), tr("Siblings"), tr("Becomes")});
@@ -129,11 +128,8 @@ void RuleDialog::build()
     m_table->setUniformRowHeights(true);
     m_table->setColumnWidth(0, 170);
     m_table->setColumnWidth(1, 380);
-    m_summary->setObjectName(u"ruleSummary"_s);
-    m_summary->setWordWrap(true);
     m_progress->setTextVisible(false);
     m_progress->setMaximumWidth(160);
-    m_apply->setObjectName(u"applyRule"_s);
     auto* head = new QHBoxLayout;
     head->addWidget(m_rule);
     head->addWidget(m_about, 1);

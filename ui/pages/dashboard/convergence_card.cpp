@@ -68,16 +68,14 @@ void ConvergenceStrip::paintEvent(QPaintEvent*)
 ConvergenceCard::ConvergenceCard(const Theme& theme, QWidget* parent)
     : TitledCard(tr("Replicas"), parent)
     , m_sign(new HealthSign(theme, this))
-    , m_headline(makeLabel({}, QStringLiteral("strong"), this))
+    , m_headline(makeLabel({}, QStringLiteral("strong"), this, "convergenceHeadline"))
     , m_since(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_reasons(makeLabel({}, QStringLiteral("body"), this))
+    , m_reasons(makeLabel({}, QStringLiteral("body"), this, "convergenceReasons"))
     , m_hour(makeLabel({}, QStringLiteral("secondary"), this))
     , m_strip(new ConvergenceStrip(theme, this))
-    , m_trees(new QPushButton(tr("See where the replicas differ"), this))
+    , m_trees(makeButton(tr("See where the replicas differ"), this, "openTrees"))
     , m_tombstones(new QPushButton(tr("See what the deleted keys wait for"), this))
 {
-    m_headline->setObjectName(QStringLiteral("convergenceHeadline"));
-    m_reasons->setObjectName(QStringLiteral("convergenceReasons"));
     addToHead(m_strip);
     auto* state = new QHBoxLayout;
     state->addWidget(m_sign, 0, Qt::AlignTop);
@@ -100,7 +98,6 @@ void ConvergenceCard::addLinks()
         link->hide();
         body()->addWidget(link, 0, Qt::AlignLeft);
     }
-    m_trees->setObjectName(QStringLiteral("openTrees"));
     connect(m_trees, &QPushButton::clicked, this,
             [this] { Q_EMIT replicasAsked(QStringLiteral("trees:") + m_pair.join(QLatin1Char(','))); });
     connect(m_tombstones, &QPushButton::clicked, this,

@@ -83,9 +83,7 @@ void DashboardPage::build()
 {
     m_overview = new HealthOverview(m_context, this);
     connect(m_overview, &HealthOverview::timeAsked, this, &DashboardPage::showAround);
-    m_hint = makeLabel({}, QStringLiteral("body"), this);
-    m_hint->setObjectName(QStringLiteral("dashboardHint"));
-    m_hint->setWordWrap(true);
+    m_hint = makeParagraph({}, QStringLiteral("body"), this, "dashboardHint");
     m_charts = new ChartGrid(m_context.theme, this);
     m_charts->setObjectName(QStringLiteral("charts"));
     connect(m_charts, &ChartGrid::chosen, this, &DashboardPage::showSpan);
@@ -114,13 +112,11 @@ QWidget* DashboardPage::buildHead()
     auto* head = new QWidget(this);
     m_subtitle = new ElidedLabel(QStringLiteral("secondary"), head);
     m_subtitle->setObjectName(QStringLiteral("dashboardSubtitle"));
-    m_nodeButton = new QPushButton(tr("All nodes"), head);
-    m_nodeButton->setObjectName(QStringLiteral("dashboardNode"));
+    m_nodeButton = makeButton(tr("All nodes"), head, "dashboardNode");
     m_nodeButton->setAccessibleName(tr("Node"));
     m_nodeButton->setProperty("kind", QStringLiteral("small"));
     m_nodeButton->setMenu(new QMenu(m_nodeButton));
-    m_pause = new QPushButton(tr("Pause"), head);
-    m_pause->setObjectName(QStringLiteral("pauseCharts"));
+    m_pause = makeButton(tr("Pause"), head, "pauseCharts");
     m_pause->setProperty("kind", QStringLiteral("small"));
     auto* exporting = new QPushButton(tr("Export"), head);
     exporting->setProperty("kind", QStringLiteral("small"));

@@ -30,19 +30,16 @@ NodeCards::NodeCards(const Theme& theme, QWidget* parent)
     , m_header(new SortHeader(theme, m_table))
     , m_layout(new QBoxLayout(QBoxLayout::LeftToRight, this))
     , m_replicas(new ConvergenceCard(theme, this))
-    , m_linkWords(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_versions(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_linkWords(makeParagraph({}, QStringLiteral("secondary"), this, "linkWords"))
+    , m_versions(makeParagraph({}, QStringLiteral("secondary"), this))
 {
     buildTable(theme);
-    m_linkWords->setObjectName(QStringLiteral("linkWords"));
-    m_linkWords->setWordWrap(true);
-    m_versions->setWordWrap(true);
     auto* nodes = new TitledCard(tr("Each node now"), this);
     nodes->body()->addWidget(m_table);
     nodes->body()->addWidget(m_versions);
     auto* links = new TitledCard(tr("Links"), this);
     links->body()->addWidget(m_linkWords);
-    QPushButton* all = links->makeButton(tr("All round trips"), "allRoundTrips");
+    QPushButton* all = makeButton(tr("All round trips"), links, "allRoundTrips");
     all->setProperty("kind", QStringLiteral("link"));
     links->addToHead(all);
     connect(all, &QPushButton::clicked, this, &NodeCards::roundTripsAsked);

@@ -82,16 +82,13 @@ void FaultsPage::build()
 QWidget* FaultsPage::buildWhyNot()
 {
     m_whyPart = new QWidget(this);
-    m_why = makeLabel({}, QStringLiteral("body"), m_whyPart);
-    m_why->setObjectName(QStringLiteral("whyNoFaults"));
-    m_why->setWordWrap(true);
+    m_why = makeParagraph({}, QStringLiteral("body"), m_whyPart, "whyNoFaults");
     auto* lines = new QVBoxLayout(m_whyPart);
     lines->setContentsMargins(0, 0, 0, 0);
     lines->setSpacing(8);
     lines->addWidget(m_why);
     if (m_context.session.source().isOnServers()) {
-        auto* allow = new QPushButton(tr("Allow fault injection…"), m_whyPart);
-        allow->setObjectName(QStringLiteral("allowFaults"));
+        QPushButton* allow = makeButton(tr("Allow fault injection…"), m_whyPart, "allowFaults");
         connect(allow, &QPushButton::clicked, this, [this] {
             m_context.askJob(
                 {.kind = JobKind::Configure,
@@ -128,9 +125,8 @@ QWidget* FaultsPage::buildLinks()
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(8);
-    QLabel* legend = makeLabel(tr("Round trips in milliseconds. Rows send, columns receive."),
-                               QStringLiteral("secondary"), part);
-    legend->setWordWrap(true);
+    QLabel* legend = makeParagraph(tr("Round trips in milliseconds. Rows send, columns receive."),
+                                   QStringLiteral("secondary"), part);
     layout->addWidget(legend);
     layout->addWidget(m_matrix);
     layout->addWidget(m_card);
@@ -142,14 +138,11 @@ QWidget* FaultsPage::buildBroken()
 {
     auto* part = new QWidget(this);
     m_brokenPart = part;
-    m_healAll = new QPushButton(tr("Heal all"), part);
-    m_healAll->setObjectName(QStringLiteral("healAll"));
+    m_healAll = makeButton(tr("Heal all"), part, "healAll");
     m_healAll->setProperty("kind", QStringLiteral("primary"));
     m_healAll->setToolTip(tr("Heals everything in this list (Ctrl+H)"));
     connect(m_healAll, &QPushButton::clicked, this, &FaultsPage::healAll);
-    m_count = makeLabel({}, QStringLiteral("secondary"), part);
-    m_count->setObjectName(QStringLiteral("brokenCount"));
-    m_count->setWordWrap(true);
+    m_count = makeParagraph({}, QStringLiteral("secondary"), part, "brokenCount");
     auto* delegate = new FaultDelegate(m_context.theme, part);
     m_broken = new QListView(part);
     m_broken->setObjectName(QStringLiteral("brokenList"));

@@ -36,20 +36,15 @@ QString linkStory(const ChosenLink& link)
 
 LinkCard::LinkCard(QWidget* parent)
     : QFrame(parent)
-    , m_ends(makeLabel({}, QStringLiteral("strong"), this))
-    , m_story(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_error(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_ends(makeLabel({}, QStringLiteral("strong"), this, "linkEnds"))
+    , m_story(makeParagraph({}, QStringLiteral("secondary"), this, "linkStory"))
+    , m_error(makeParagraph({}, QStringLiteral("secondary"), this))
     , m_cut(new QButtonGroup(this))
     , m_delay(makeNumber(QStringLiteral("linkDelay"), tr("Delay in milliseconds"), mostDelayMs))
     , m_loss(makeNumber(QStringLiteral("linkLoss"), tr("Lost messages in percent"), 100))
-    , m_heal(new QPushButton(tr("Heal link"), this))
+    , m_heal(makeButton(tr("Heal link"), this, "healLink"))
 {
     setProperty("card", QStringLiteral("panel"));
-    m_ends->setObjectName(QStringLiteral("linkEnds"));
-    m_story->setObjectName(QStringLiteral("linkStory"));
-    m_story->setWordWrap(true);
-    m_error->setWordWrap(true);
-    m_heal->setObjectName(QStringLiteral("healLink"));
     m_heal->setProperty("kind", QStringLiteral("small"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 8, 12, 8);

@@ -26,10 +26,8 @@ ScenarioBox::ScenarioBox(const PageContext& context, const FaultWatch& watch, As
     , m_discard(makeButton(tr("Discard"), QStringLiteral("discardScenario"), &ScenarioBox::discard))
     , m_play(makeButton(tr("Play a file…"), QStringLiteral("playScenario"), &ScenarioBox::playFile))
     , m_stop(makeButton(tr("Stop and heal"), QStringLiteral("stopScenario"), &ScenarioBox::stop))
-    , m_status(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_status(makeParagraph({}, QStringLiteral("secondary"), this, "scenarioStatus"))
 {
-    m_status->setObjectName(QStringLiteral("scenarioStatus"));
-    m_status->setWordWrap(true);
     m_record->setToolTip(plainToolTip(tr("Records what is broken and healed, as a .ring file.")));
     auto* files = new QHBoxLayout;
     for (QPushButton* button : {m_record, m_discard, m_play, m_stop})

@@ -29,7 +29,7 @@ KeyTable::KeyTable(KeyTableModel& model, const Theme& theme, QWidget* parent)
     , m_model(model)
     , m_delegate(new KeyDelegate(model, theme, this))
     , m_header(new SortHeader(theme, this))
-    , m_empty(makeLabel({}, QStringLiteral("secondary"), viewport()))
+    , m_empty(makeParagraph({}, QStringLiteral("secondary"), viewport(), "keysEmpty"))
 {
     setObjectName(QStringLiteral("keyTable"));
     setAccessibleName(tr("Keys"));
@@ -52,9 +52,7 @@ KeyTable::KeyTable(KeyTableModel& model, const Theme& theme, QWidget* parent)
     horizontalHeader()->setSectionResizeMode(KeyTableModel::ValueColumn, QHeaderView::Stretch);
     setColumnWidth(KeyTableModel::ExpiresColumn, 76);
     setColumnWidth(KeyTableModel::SizeColumn, 64);
-    m_empty->setObjectName(QStringLiteral("keysEmpty"));
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setWordWrap(true);
     m_empty->setMargin(24);
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &KeyTable::screenChanged);
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_scrollsToKey = false; });

@@ -16,13 +16,12 @@ ListingFoot::ListingFoot(QWidget* command, QWidget* parent)
     : QWidget(parent)
     , m_note(new ElidedLabel(QStringLiteral("secondary"), this))
     , m_progress(new QProgressBar(this))
-    , m_chosen(makeLabel({}, QStringLiteral("strong"), this))
+    , m_chosen(makeLabel({}, QStringLiteral("strong"), this, "keysChosen"))
     , m_offerButton(newButton({}, "keysOffer", "link"))
     , m_all(newButton(tr("Select all"), "selectAllKeys", "link"))
     , m_delete(newButton(tr("Delete…"), "deleteKeys", "danger"))
 {
     m_note->setObjectName(QStringLiteral("keysFoot"));
-    m_chosen->setObjectName(QStringLiteral("keysChosen"));
     m_progress->setAccessibleName(tr("Progress of the search"));
     m_progress->setTextVisible(false);
     m_progress->setFixedWidth(64);

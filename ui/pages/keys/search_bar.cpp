@@ -27,13 +27,11 @@ SearchBar::SearchBar(QWidget* parent)
     , m_field(makeField(QStringLiteral("keyPrefix"), tr("Search for keys")))
     , m_before(makeLabel(tr("to before"), QStringLiteral("secondary"), this))
     , m_rangeEnd(makeField(QStringLiteral("keyRangeEnd"), tr("The key before which the range ends")))
-    , m_modeButton(new QPushButton(this))
-    , m_count(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_modeButton(makeButton({}, this, "searchMode"))
+    , m_count(makeLabel({}, QStringLiteral("secondary"), this, "keysCount"))
 {
     m_rangeEnd->setPlaceholderText(tr("this key…"));
-    m_modeButton->setObjectName(QStringLiteral("searchMode"));
     m_modeButton->setToolTip(tr("Search by prefix, by range, by pattern, or in the values"));
-    m_count->setObjectName(QStringLiteral("keysCount"));
     m_count->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     addMode(Mode::Prefix, tr("Search keys by prefix"));
     addMode(Mode::Range, tr("Search keys by range"));

@@ -36,8 +36,8 @@ FailuresDialog::FailuresDialog(const PageContext& context, const Traffic& traffi
           context.theme,
           {{tr("Time"), 80}, {tr("Request"), 120}, {tr("Through"), 80}, {tr("Why")}, {tr("Outcome"), 152}},
           this))
-    , m_why(makeLabel({}, QStringLiteral("body"), this))
-    , m_steps(new QPushButton(tr("Show its steps"), this))
+    , m_why(makeParagraph({}, QStringLiteral("body"), this))
+    , m_steps(makeButton(tr("Show its steps"), this, "failureSteps"))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Failed requests of the traffic, up to the latest %1").arg(Traffic::mostFailuresKept));
@@ -45,10 +45,8 @@ FailuresDialog::FailuresDialog(const PageContext& context, const Traffic& traffi
     m_table->setObjectName(QStringLiteral("failureTable"));
     m_table->setAccessibleName(windowTitle());
     m_table->setEmptyText(tr("No request of the traffic has failed."));
-    m_why->setWordWrap(true);
     m_why->setAlignment(Qt::AlignTop);
     m_why->setMinimumHeight(52);
-    m_steps->setObjectName(QStringLiteral("failureSteps"));
     auto* buttons = new DialogButtons(this, tr("Close"));
     buttons->addMain(m_steps);
     auto* layout = new QVBoxLayout(this);

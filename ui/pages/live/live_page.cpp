@@ -14,6 +14,7 @@
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
 
 #include <QAction>
@@ -136,8 +137,7 @@ void LivePage::buildTools()
     auto* row = new QHBoxLayout(m_tools);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
-    m_traffic = new QPushButton(m_tools);
-    m_traffic->setObjectName(QStringLiteral("traffic"));
+    m_traffic = makeButton({}, m_tools, "traffic");
     m_traffic->setMenu(m_acts.makeTrafficMenu(m_traffic));
     row->addWidget(m_traffic);
     addButtonFor(m_acts.splitAction(), tr("Split…"), m_tools);
@@ -156,8 +156,7 @@ void LivePage::buildAddNode()
     m_addNow = addAction(tr("Add a node"), this,
                          [this] { m_context.openPage(livePage().id, QStringLiteral(":add")); });
     m_addNow->setObjectName(QStringLiteral("addNodeNow"));
-    m_add = new QPushButton(m_tools);
-    m_add->setObjectName(QStringLiteral("addNode"));
+    m_add = makeButton({}, m_tools, "addNode");
     m_tools->layout()->addWidget(m_add);
     connect(m_add, &QPushButton::clicked, this, [this] {
         if (m_session.source().isOnServers())

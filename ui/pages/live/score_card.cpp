@@ -93,9 +93,9 @@ ScoreCard::ScoreCard(const PageContext& context, const Traffic& traffic, QWidget
     , m_context(context)
     , m_traffic(traffic)
     , m_lostCaption(new ElidedLabel(QStringLiteral("secondary"), this))
-    , m_failures(new QPushButton(tr("failed requests…"), this))
+    , m_failures(makeButton(tr("failed requests…"), this, "showFailures"))
     , m_strip(new ScoreStrip(context.theme, this))
-    , m_close(new QPushButton(tr("Close"), this))
+    , m_close(makeButton(tr("Close"), this, "closeScore"))
 {
     setObjectName(QStringLiteral("score"));
     setProperty("card", QStringLiteral("panel"));
@@ -118,8 +118,6 @@ ScoreCard::ScoreCard(const PageContext& context, const Traffic& traffic, QWidget
     m_wait = addFigure("scoreWait", caption(tr("longest wait")), 9);
     grid->addWidget(m_strip, 0, 4, 2, 1);
     grid->addWidget(m_close, 0, 5, 2, 1);
-    m_failures->setObjectName(QStringLiteral("showFailures"));
-    m_close->setObjectName(QStringLiteral("closeScore"));
     for (QPushButton* link : {m_failures, m_close})
         link->setProperty("kind", QStringLiteral("link"));
     QAction* list = addAction(tr("Show the failed requests of the traffic"), this, &ScoreCard::showFailures);

@@ -28,8 +28,7 @@ SplitDialog::SplitDialog(const QStringList& nodes, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Split the network"));
     setMinimumWidth(420);
-    auto* outcome = makeLabel({}, QStringLiteral("secondary"), this);
-    outcome->setWordWrap(true);
+    QLabel* outcome = makeParagraph({}, QStringLiteral("secondary"), this);
     auto* grid = new QGridLayout;
     for (int i = 0; i < nodes.size(); ++i) {
         m_boxes.append(new QCheckBox(nodes.at(i), this));

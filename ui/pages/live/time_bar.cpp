@@ -26,27 +26,20 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_player(player)
     , m_theme(theme)
-    , m_sentence(makeLabel({}, QStringLiteral("body"), this))
-    , m_next(new QPushButton(tr("Next"), this))
-    , m_offer(new QPushButton(this))
-    , m_pause(new QPushButton(this))
-    , m_live(new QPushButton(tr("Go live"), this))
+    , m_sentence(makeParagraph({}, QStringLiteral("body"), this, "liveSentence"))
+    , m_next(makeButton(tr("Next"), this, "nextInTour"))
+    , m_offer(makeButton({}, this, "liveOffer"))
+    , m_pause(makeButton({}, this, "pausePicture"))
+    , m_live(makeLink(tr("Go live"), this, "goLive"))
 {
     setProperty("card", QStringLiteral("panel"));
-    m_sentence->setObjectName(QStringLiteral("liveSentence"));
-    m_sentence->setWordWrap(true);
     m_sentence->setFixedHeight(sentenceHeight);
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_sentence->installEventFilter(this);
-    m_next->setObjectName(QStringLiteral("nextInTour"));
     m_next->setProperty("kind", QStringLiteral("primary"));
     m_next->hide();
-    m_offer->setObjectName(QStringLiteral("liveOffer"));
     m_offer->hide();
-    m_pause->setObjectName(QStringLiteral("pausePicture"));
     m_pause->setProperty("kind", QStringLiteral("bar"));
-    m_live->setObjectName(QStringLiteral("goLive"));
-    m_live->setProperty("kind", QStringLiteral("link"));
     QSizePolicy keepsPlace = m_live->sizePolicy();
     keepsPlace.setRetainSizeWhenHidden(true);
     m_live->setSizePolicy(keepsPlace);
@@ -63,9 +56,7 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
     controls->addWidget(makeSpeed(), 0, Qt::AlignTop);
     controls->addWidget(new TimeSlider(player, theme, this), 1);
     controls->addWidget(m_live, 0, Qt::AlignTop);
-    auto* story = new QPushButton(tr("Save as a story"), this);
-    story->setObjectName(QStringLiteral("saveAsStory"));
-    story->setProperty("kind", QStringLiteral("link"));
+    QPushButton* story = makeLink(tr("Save as a story"), this, "saveAsStory");
     story->setToolTip(tr("Turns your requests and faults of the last ten minutes into a script that plays"));
     connect(story, &QPushButton::clicked, this, &TimeBar::storyAsked);
     controls->addWidget(story, 0, Qt::AlignTop);
@@ -93,8 +84,7 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
 
 QPushButton* TimeBar::makeSpeed()
 {
-    auto* button = new QPushButton(this);
-    button->setObjectName(QStringLiteral("pictureSpeed"));
+    QPushButton* button = makeButton({}, this, "pictureSpeed");
     button->setToolTip(tr("A request of a few milliseconds is stretched so that you can follow it"));
     button->setMenu(new QMenu(button));
     auto* group = new QActionGroup(button);

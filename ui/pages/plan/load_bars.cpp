@@ -26,9 +26,8 @@ LoadBars::LoadBars(const Theme& theme, QWidget* parent)
     , m_theme(theme)
     , m_title(makeLabel({}, QStringLiteral("section"), this))
     , m_plot(new QWidget(this))
-    , m_caption(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_caption(makeParagraph({}, QStringLiteral("secondary"), this))
 {
-    m_caption->setWordWrap(true);
     auto* parts = new QVBoxLayout(this);
     parts->setContentsMargins(0, 0, 0, 0);
     parts->setSpacing(8);

@@ -34,13 +34,6 @@ constexpr int narrowPanelWidth = 330;
 constexpr int leastWidthForWidePanel = 1150; // of the page
 constexpr int leastWidthForSideBySide = 1050;
 
-QFrame* planRule(const char* direction, QWidget* parent)
-{
-    auto* rule = new QFrame(parent);
-    rule->setProperty("rule", QString::fromLatin1(direction));
-    return rule;
-}
-
 } // namespace
 
 PageSpec planPage()
@@ -346,7 +339,7 @@ void PlanPage::build()
     m_middle = new ScrollBody(buildMiddle(), this);
     m_middle->setFocusPolicy(Qt::NoFocus); // it scrolls to the part that has the focus
     columns->addWidget(m_middle, 1);
-    columns->addWidget(planRule("down", this));
+    columns->addWidget(makeRule("down", this));
     m_panel = new PlanPanel(m_context.theme, this);
     columns->addWidget(m_panel);
     forwardFocus(this, m_ring);
@@ -355,8 +348,7 @@ void PlanPage::build()
 QWidget* PlanPage::buildMiddle()
 {
     auto* middle = new QWidget(this);
-    m_lead = makeLabel({}, QStringLiteral("headline"), middle);
-    m_lead->setWordWrap(true);
+    m_lead = makeParagraph({}, QStringLiteral("headline"), middle);
     m_tools = buildTools(middle);
     m_head = new QHBoxLayout;
     m_head->addWidget(m_lead, 1);
@@ -364,10 +356,9 @@ QWidget* PlanPage::buildMiddle()
     m_positions = new PositionsField(middle);
     m_ring = new PlanRing(m_context.theme, middle);
     m_ring->setObjectName(QStringLiteral("planRing"));
-    auto* legend = makeLabel(
+    QLabel* legend = makeParagraph(
         tr("The inner ring is before the plan, and the outer ring after it. The keys between them move."),
         QStringLiteral("secondary"), middle);
-    legend->setWordWrap(true);
     m_details = new DetailsLink(tr("The tables of the plan"), middle);
     m_details->setObjectName(QStringLiteral("planDetails"));
     m_details->setProperty("kind", QStringLiteral("link"));
@@ -387,7 +378,7 @@ QWidget* PlanPage::buildMiddle()
     parts->addWidget(m_positions);
     parts->addLayout(m_ringAndLoads, 1);
     parts->addLayout(below);
-    parts->addWidget(planRule("across", middle));
+    parts->addWidget(makeRule("across", middle));
     parts->addWidget(m_whatIf);
     return middle;
 }

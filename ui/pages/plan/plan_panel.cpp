@@ -36,8 +36,8 @@ PlanPanel::PlanPanel(const Theme& theme, QWidget* parent)
     , m_risks(new SentenceList(theme, tr("RISK"), this))
     , m_estimateHeading(makeLabel(tr("TIME"), QStringLiteral("section"), this))
     , m_estimate(makeLabel({}, QStringLiteral("body"), this))
-    , m_proceed(new QPushButton(this))
-    , m_dismiss(new QPushButton(this))
+    , m_proceed(makeButton({}, this, "planProceed"))
+    , m_dismiss(makeButton({}, this, "planDismiss"))
     , m_note(makeLabel({}, QStringLiteral("secondary"), this))
 {
     setProperty("ground", QStringLiteral("panel"));
@@ -90,13 +90,10 @@ QWidget* PlanPanel::buildBody()
 
 QWidget* PlanPanel::buildFoot()
 {
-    m_proceed->setObjectName(QStringLiteral("planProceed"));
     m_proceed->setProperty("kind", QStringLiteral("primary"));
     m_proceed->setToolTip(tr("Carries out the plan (Ctrl+Return)"));
-    m_dismiss->setObjectName(QStringLiteral("planDismiss"));
     auto* foot = new QWidget(this);
-    auto* rule = new QFrame(foot);
-    rule->setProperty("rule", QStringLiteral("across"));
+    QFrame* rule = makeRule("across", foot);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     buttons->addWidget(m_proceed, 3);

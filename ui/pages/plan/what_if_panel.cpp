@@ -105,22 +105,18 @@ WhatIfPanel::WhatIfPanel(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_chooser(new LossChooser(theme, this))
     , m_askNow(new QPushButton(tr("Now"), this))
-    , m_askAfter(new QPushButton(tr("After the plan"), this))
+    , m_askAfter(makeButton(tr("After the plan"), this, "lossAfterPlan"))
     , m_details(new QWidget(this))
     , m_copies(new CopiesBar(theme, this))
     , m_settings(new PlanTable(theme, this))
-    , m_smallest(makeLabel({}, QStringLiteral("body"), this))
+    , m_smallest(makeParagraph({}, QStringLiteral("body"), this, "smallestLoss"))
 {
     m_chooser->setObjectName(QStringLiteral("planLost"));
-    m_askAfter->setObjectName(QStringLiteral("lossAfterPlan"));
     m_settings->setObjectName(QStringLiteral("lossSettings"));
     m_settings->setAccessibleName(tr("Shares of the keys that could be read and written"));
-    m_smallest->setObjectName(QStringLiteral("smallestLoss"));
-    m_smallest->setWordWrap(true);
     auto* head = new QHBoxLayout;
     head->setSpacing(6);
-    auto* heading = makeLabel(tr("What if nodes were lost?"), QStringLiteral("headline"), this);
-    heading->setWordWrap(true);
+    QLabel* heading = makeParagraph(tr("What if nodes were lost?"), QStringLiteral("headline"), this);
     head->addWidget(heading, 1);
     for (QPushButton* time : {m_askNow, m_askAfter}) {
         time->setProperty("kind", QStringLiteral("choice"));

@@ -26,14 +26,6 @@ constexpr std::chrono::seconds radarInterval{1};
 constexpr int mostVoterRows = 12;
 constexpr qsizetype mostTombstones = 500;
 
-QLabel* makeParagraph(const QString& role, const QString& name, QWidget* parent)
-{
-    QLabel* label = makeLabel({}, role, parent);
-    label->setObjectName(name);
-    label->setWordWrap(true);
-    return label;
-}
-
 bool isTestKey(const QByteArray& key)
 {
     return key.startsWith(check::commonPrefix) || key.startsWith(storyKeyPrefix);
@@ -73,7 +65,7 @@ QWidget* RadarView::buildList()
     m_showsTestKeys->setToolTip(tr("Keys that a check or a story has written and deleted"));
     m_showsTestKeys->hide();
     connect(m_showsTestKeys, &QCheckBox::toggled, this, &RadarView::showTombstones);
-    m_listNote = makeParagraph(QStringLiteral("secondary"), QStringLiteral("tombstonesNote"), part);
+    m_listNote = makeParagraph({}, QStringLiteral("secondary"), part, "tombstonesNote");
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_field);
@@ -96,8 +88,8 @@ QWidget* RadarView::buildRadar()
 {
     auto* part = new QWidget(this);
     m_keyName = new ElidedLabel(QStringLiteral("mono"), part);
-    m_headline = makeParagraph(QStringLiteral("headline"), QStringLiteral("radarHeadline"), part);
-    m_explanation = makeParagraph(QStringLiteral("secondary"), QStringLiteral("radarExplanation"), part);
+    m_headline = makeParagraph({}, QStringLiteral("headline"), part, "radarHeadline");
+    m_explanation = makeParagraph({}, QStringLiteral("secondary"), part, "radarExplanation");
     m_details = buildDetails(part);
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -121,7 +113,7 @@ QWidget* RadarView::buildDetails(QWidget* parent)
         new TextTable(m_context.theme, {{tr("Member"), 84}, {tr("Holds")}, {tr("Still has to")}}, part);
     m_voters->setObjectName(QStringLiteral("voters"));
     m_voters->setAccessibleName(tr("The members that have to vote"));
-    m_threats = makeParagraph(QStringLiteral("body"), QStringLiteral("threats"), part);
+    m_threats = makeParagraph({}, QStringLiteral("body"), part, "threats");
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);

@@ -112,7 +112,7 @@ TreesView::TreesView(const PageContext& context, QWidget* parent)
     , m_context(context)
     , m_watch(context.session)
     , m_headline(new ElidedLabel(QStringLiteral("headline"), this))
-    , m_explanation(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_explanation(makeParagraph({}, QStringLiteral("secondary"), this, "treesExplanation"))
     , m_canvas(new TreeCanvas(context, m_watch, this))
     , m_keysTitle(new ElidedLabel(QStringLiteral("strong"), this))
     , m_keys(new TextTable(context.theme,
@@ -120,8 +120,6 @@ TreesView::TreesView(const PageContext& context, QWidget* parent)
                            this))
 {
     m_headline->setObjectName(QStringLiteral("treesHeadline"));
-    m_explanation->setObjectName(QStringLiteral("treesExplanation"));
-    m_explanation->setWordWrap(true);
     m_keysTitle->setObjectName(QStringLiteral("comparedSlots"));
     m_keys->setObjectName(QStringLiteral("comparedKeys"));
     m_keys->allowSorting();

@@ -65,12 +65,10 @@ QString redecisionWords(const Redecision& decision)
 RedecideCard::RedecideCard(QWidget* parent)
     : QFrame(parent)
     , m_choices(new QHBoxLayout)
-    , m_answer(makeLabel({}, QStringLiteral("strong"), this))
+    , m_answer(makeParagraph({}, QStringLiteral("strong"), this, "redecision"))
     , m_others(new QGridLayout)
 {
     setProperty("card", QStringLiteral("true"));
-    m_answer->setObjectName(QStringLiteral("redecision"));
-    m_answer->setWordWrap(true);
     m_choices->setSpacing(4);
     m_others->setHorizontalSpacing(16);
     m_others->setColumnStretch(1, 1);
@@ -170,8 +168,7 @@ void RedecideCard::showOthers()
         const Redecision decision = redecide(*m_timeline, {quorum, true, {}}, m_ring);
         m_others->addWidget(
             makeLabel(tr("%1 = %2").arg(letter).arg(quorum), QStringLiteral("secondary"), this), row, 0);
-        auto* words = makeLabel(redecisionWords(decision), lookOf(decision), this);
-        words->setWordWrap(true);
+        QLabel* words = makeParagraph(redecisionWords(decision), lookOf(decision), this);
         m_others->addWidget(words, row++, 1);
     }
 }

@@ -81,8 +81,7 @@ void RequestsPage::build()
 QWidget* RequestsPage::buildHead()
 {
     auto* head = new QWidget(this);
-    m_subtitle = makeLabel({}, QStringLiteral("secondary"), head);
-    m_subtitle->setObjectName(QStringLiteral("requestsSubtitle"));
+    m_subtitle = makeLabel({}, QStringLiteral("secondary"), head, "requestsSubtitle");
     m_key = new QLineEdit(head);
     m_key->setObjectName(QStringLiteral("requestKey"));
     m_key->setPlaceholderText(tr("Part of a key…"));
@@ -93,8 +92,7 @@ QWidget* RequestsPage::buildHead()
     m_node->setProperty("kind", QStringLiteral("small"));
     m_node->setMenu(new QMenu(m_node));
     m_node->menu()->addAction(tr("Any node"), this, [this] { showNode({}); });
-    m_pause = new QPushButton(tr("Pause"), head);
-    m_pause->setObjectName(QStringLiteral("pauseRequests"));
+    m_pause = makeButton(tr("Pause"), head, "pauseRequests");
     m_pause->setCheckable(true);
     m_pause->setProperty("kind", QStringLiteral("small"));
     auto* fields = new QHBoxLayout;
@@ -128,8 +126,7 @@ QWidget* RequestsPage::buildHead()
 
 QWidget* RequestsPage::buildKindChoice(QWidget* head)
 {
-    auto* button = new QPushButton(tr("Any kind"), head);
-    button->setObjectName(QStringLiteral("requestKind"));
+    QPushButton* button = makeButton(tr("Any kind"), head, "requestKind");
     button->setProperty("kind", QStringLiteral("small"));
     button->setMenu(new QMenu(button));
     const auto offer = [&](const QString& text, std::optional<RequestTrace::Kind> kind) {
@@ -167,8 +164,7 @@ QWidget* RequestsPage::buildTable()
     const QList<int> widths{104, 64, 180, 84, 64, 76, 100};
     for (int column = 0; column < widths.size(); ++column)
         m_table->setColumnWidth(column, widths.at(column));
-    m_noRows = makeLabel({}, QStringLiteral("secondary"), m_table->viewport());
-    m_noRows->setWordWrap(true);
+    m_noRows = makeParagraph({}, QStringLiteral("secondary"), m_table->viewport());
     m_noRows->setAlignment(Qt::AlignCenter);
     (new QVBoxLayout(m_table->viewport()))->addWidget(m_noRows);
     return m_table;
@@ -177,12 +173,8 @@ QWidget* RequestsPage::buildTable()
 QWidget* RequestsPage::buildDetail()
 {
     m_detail = new QWidget(this);
-    m_title = makeLabel({}, QStringLiteral("strong"), m_detail);
-    m_title->setObjectName(QStringLiteral("requestTitle"));
-    m_title->setWordWrap(true);
-    m_moment = makeLabel({}, QStringLiteral("body"), m_detail);
-    m_moment->setObjectName(QStringLiteral("requestMoment"));
-    m_moment->setWordWrap(true);
+    m_title = makeParagraph({}, QStringLiteral("strong"), m_detail, "requestTitle");
+    m_moment = makeParagraph({}, QStringLiteral("body"), m_detail, "requestMoment");
     m_view = new TimelineView(m_context.theme, m_detail);
     m_redecide = new RedecideCard(m_detail);
     auto* exporting = new QPushButton(tr("Export…"), m_detail);

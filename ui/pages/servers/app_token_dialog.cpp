@@ -22,21 +22,19 @@ AppTokenDialog::AppTokenDialog(ClusterSource& source, QWidget* parent)
     , m_source(source)
     , m_user(new QLineEdit(u"app"_s, this))
     , m_problem(new LongText("appTokenProblem", 100, this))
-    , m_make(new QPushButton(tr("Add the user and make an access token"), this))
+    , m_make(makeButton(tr("Add the user and make an access token"), this, "addAppUser"))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("A user for your application"));
-    QLabel* words =
-        makeLabel(tr("The new user may read and write all keys. Its access token is valid for a year, and "
-                     "stands in the snippets until you close the window. The page Settings and users "
-                     "has other roles, grants and further access tokens."),
-                  u"secondary"_s, this);
-    words->setWordWrap(true);
+    QLabel* words = makeParagraph(
+        tr("The new user may read and write all keys. Its access token is valid for a year, and "
+           "stands in the snippets until you close the window. The page Settings and users "
+           "has other roles, grants and further access tokens."),
+        u"secondary"_s, this);
     words->setFixedWidth(440);
     m_user->setObjectName(u"appUser"_s);
     m_user->setAccessibleName(tr("Name of the user"));
     m_user->selectAll();
-    m_make->setObjectName(u"addAppUser"_s);
     auto* buttons = new DialogButtons(this);
     buttons->addMain(m_make);
     auto* layout = new QVBoxLayout(this);

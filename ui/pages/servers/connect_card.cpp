@@ -6,6 +6,7 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
 #include <QButtonGroup>
@@ -32,8 +33,8 @@ ConnectCard::ConnectCard(const PageContext& context, QWidget* parent)
     , m_context(context)
     , m_kinds(new QButtonGroup(this))
     , m_snippet(new QPlainTextEdit(this))
-    , m_supply(makeButton({}, "supplySnippet"))
-    , m_copy(makeButton(tr("Copy"), "copySnippet"))
+    , m_supply(makeButton({}, this, "supplySnippet"))
+    , m_copy(makeButton(tr("Copy"), this, "copySnippet"))
 {
     for (QPushButton* link : {m_supply, m_copy}) {
         link->setProperty("kind", u"link"_s);
@@ -75,7 +76,7 @@ QLayout* ConnectCard::makeChoices()
                                            {SnippetKind::Python, "snippetPython", tr("Python")},
                                            {SnippetKind::JavaScript, "snippetJavaScript", tr("JavaScript")},
                                            {SnippetKind::Redis, "snippetRedis", tr("Redis")}}) {
-        QPushButton* choice = makeButton(text, name);
+        QPushButton* choice = makeButton(text, this, name);
         choice->setProperty("kind", u"choice"_s);
         choice->setCheckable(true);
         choice->setChecked(kind == SnippetKind::Curl);

@@ -26,7 +26,7 @@ NodeLogCard::NodeLogCard(const PageContext& context, QWidget* parent)
     , m_feed(new LogFeed(context.session.source(), this))
     , m_lines(new LogModel(this))
     , m_advice(new LongText("serverAdvice", 68, this))
-    , m_remedy(makeButton({}, "serverRemedy"))
+    , m_remedy(makeButton({}, this, "serverRemedy"))
     , m_list(new QListView(this))
 {
     m_list->setObjectName(u"serverLog"_s);
@@ -38,7 +38,7 @@ NodeLogCard::NodeLogCard(const PageContext& context, QWidget* parent)
     m_list->setMinimumHeight(40);
     m_list->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_remedy->setProperty("kind", u"primary"_s);
-    QPushButton* all = makeButton(tr("Search…"), "searchServerLog");
+    QPushButton* all = makeButton(tr("Search…"), this, "searchServerLog");
     all->setProperty("kind", u"link"_s);
     addToHead(m_remedy);
     addToHead(all);

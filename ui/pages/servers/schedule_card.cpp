@@ -66,8 +66,8 @@ ScheduleCard::ScheduleCard(const PageContext& context, QWidget* parent)
     , m_context(context)
     , m_schedule(addText({}, u"body"_s))
     , m_result(new ElidedLabel(u"secondary"_s, this))
-    , m_now(makeButton(tr("Back up now…"), "backUpNow"))
-    , m_change(makeButton({}, "changeSchedule"))
+    , m_now(makeButton(tr("Back up now…"), this, "backUpNow"))
+    , m_change(makeButton({}, this, "changeSchedule"))
 {
     m_result->setObjectName(u"lastBackup"_s);
     body()->setSpacing(4);

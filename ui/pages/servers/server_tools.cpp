@@ -5,6 +5,7 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
 #include <QMenu>
@@ -42,8 +43,7 @@ ServerTools::ServerTools(const PageContext& context, Page* page)
     }
     addJobButton(tr("Settings…"), "configureButton",
                  addJob(tr("Change the settings of all nodes…"), "configureNodes", JobKind::Configure));
-    auto* more = new QPushButton(tr("More"), this);
-    more->setObjectName(u"moreJobs"_s);
+    QPushButton* more = makeButton(tr("More"), this, "moreJobs");
     more->setMenu(new QMenu(more));
     fillMenu(*more->menu());
     m_row->addWidget(more);

@@ -13,6 +13,7 @@
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/nodes/node_list_model.h"
 
@@ -49,13 +50,11 @@ ServersPage::ServersPage(const PageContext& context, QWidget* parent)
     , m_strip(new JobStrip(context, this))
     , m_table(new ServerTable(context.theme, this))
     , m_tools(new ServerTools(context, this))
-    , m_trouble(new QPushButton(this))
-    , m_former(new QPushButton(this))
+    , m_trouble(makeButton({}, this, "nodesInTrouble"))
+    , m_former(makeButton({}, this, "formerMembers"))
 {
-    m_former->setObjectName(u"formerMembers"_s);
     m_former->setToolTip(tr("Nodes that have left the ring or were removed"));
     m_former->setCheckable(true);
-    m_trouble->setObjectName(u"nodesInTrouble"_s);
     m_trouble->setToolTip(tr("Goes to the next node that is not up, or has a problem"));
     for (QPushButton* link : {m_former, m_trouble}) {
         link->setProperty("kind", u"link"_s);

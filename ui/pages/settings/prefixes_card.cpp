@@ -5,6 +5,7 @@
 #include "ui/pages/settings/prefix_rows.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
@@ -32,10 +33,10 @@ PrefixesCard::PrefixesCard(const PageContext& context, QWidget* parent)
     , m_table(new TextTable(context.theme, {{tr("Prefix")}, {tr("Strict"), 84}, {tr("Index"), 150}}, this))
     , m_progress(new TextTable(context.theme, {{tr("Node"), 110}, {tr("Index")}}, this))
     , m_prefix(new QLineEdit(this))
-    , m_addStrict(makeButton(tr("Make strict"), "addStrictPrefix"))
-    , m_removeStrict(makeButton(tr("Make ordinary…"), "removeStrictPrefix"))
-    , m_addIndex(makeButton(tr("Add index"), "addIndex"))
-    , m_removeIndex(makeButton(tr("Remove index…"), "removeIndex"))
+    , m_addStrict(makeButton(tr("Make strict"), this, "addStrictPrefix"))
+    , m_removeStrict(makeButton(tr("Make ordinary…"), this, "removeStrictPrefix"))
+    , m_addIndex(makeButton(tr("Add index"), this, "addIndex"))
+    , m_removeIndex(makeButton(tr("Remove index…"), this, "removeIndex"))
 {
     m_removeIndex->setProperty("tone", QStringLiteral("bad"));
     build();

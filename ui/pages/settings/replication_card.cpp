@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 ReplicationCard::ReplicationCard(const PageContext& context, QWidget* parent)
     : TitledCard(tr("Copies and quorums"), parent)
     , m_context(context)
-    , m_plan(makeButton(tr("Plan the change"), "planSettings"))
+    , m_plan(makeButton(tr("Plan the change"), this, "planSettings"))
 {
     auto* grid = new QGridLayout;
     grid->setVerticalSpacing(4);

@@ -5,6 +5,7 @@
 #include "nodecore/admin/servers/node_settings.h"
 #include "ui/session/change_log_size.h"
 #include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
 #include <QClipboard>
@@ -20,7 +21,7 @@ ServicesCard::ServicesCard(const PageContext& context, QWidget* parent)
     : TitledCard(tr("Options of the nodes"), parent)
     , m_context(context)
 {
-    QPushButton* change = makeButton(tr("Change…"), "changeOptions");
+    QPushButton* change = makeButton(tr("Change…"), this, "changeOptions");
     addToHead(change);
     connect(change, &QPushButton::clicked, this, [this] { m_context.askJob({.kind = JobKind::Configure}); });
     m_options = addText({}, u"body"_s);
@@ -38,8 +39,8 @@ void ServicesCard::addRedis()
     m_ports->setObjectName(u"redisTable"_s);
     m_ports->setAccessibleName(tr("Redis ports"));
     body()->addWidget(m_ports);
-    m_redis = makeButton({}, "toggleRedis");
-    m_copy = makeButton(tr("Copy the line"), "copyRedisLine");
+    m_redis = makeButton({}, this, "toggleRedis");
+    m_copy = makeButton(tr("Copy the line"), this, "copyRedisLine");
     addControls({m_redis, m_copy});
     connect(m_redis, &QPushButton::clicked, this,
             [this] { toggle(u"redis"_s, QString::number(defaultRedisPort)); });
@@ -57,7 +58,7 @@ void ServicesCard::addChangeLog()
     body()->addSpacing(4);
     addText(tr("Change log"), u"strong"_s);
     m_logWords = addText({}, u"secondary"_s);
-    m_log = makeButton({}, "toggleChangeLog");
+    m_log = makeButton({}, this, "toggleChangeLog");
     addControls({m_log});
     connect(m_log, &QPushButton::clicked, this, [this] { toggle(u"change-log"_s, changeLogSize); });
 }

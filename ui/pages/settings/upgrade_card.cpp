@@ -5,6 +5,7 @@
 #include "ui/flows/restart/finalize_prompt.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
 #include <QBoxLayout>
@@ -24,7 +25,7 @@ UpgradeCard::UpgradeCard(const PageContext& context, QWidget* parent)
     : TitledCard(tr("Versions"), parent)
     , m_context(context)
     , m_table(new TextTable(context.theme, {{tr("Nodes")}, {tr("Program")}, {tr("Peer protocols")}}, this))
-    , m_finalize(makeButton(tr("Finalize the upgrade…"), "finalizeUpgrade"))
+    , m_finalize(makeButton(tr("Finalize the upgrade…"), this, "finalizeUpgrade"))
 {
     m_table->setObjectName(u"versionTable"_s);
     m_table->setAccessibleName(tr("Versions of the nodes"));

@@ -49,19 +49,15 @@ ScriptEditor::ScriptEditor(const Theme& theme, QWidget* parent)
                               .discarded = [this] { dropDraft(); }},
                              this))
     , m_heading(new ElidedLabel(QStringLiteral("strong"), this))
-    , m_state(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_state(makeLabel({}, QStringLiteral("secondary"), this, "scriptState"))
     , m_text(new ScriptText(theme, this))
-    , m_verdict(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_verdict(makeParagraph({}, QStringLiteral("secondary"), this, "scriptVerdict"))
 {
-    m_state->setObjectName(QStringLiteral("scriptState"));
     m_text->setObjectName(QStringLiteral("scriptText"));
     m_text->setAccessibleName(tr("The script; F5 plays it, and Ctrl+S saves it"));
-    m_verdict->setObjectName(QStringLiteral("scriptVerdict"));
-    m_verdict->setWordWrap(true);
     m_verdict->setAlignment(Qt::AlignTop);
     m_verdict->setFixedHeight(68); // four lines, so that the text does not move when an error appears
-    auto* button = new QPushButton(tr("Save script"), this);
-    button->setObjectName(QStringLiteral("saveScript"));
+    QPushButton* button = makeButton(tr("Save script"), this, "saveScript");
     button->setProperty("kind", QStringLiteral("act"));
     button->setToolTip(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText));
     connect(button, &QPushButton::clicked, this, [this] { save(); });

@@ -122,9 +122,7 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
 QWidget* StoriesPage::buildStory()
 {
     m_picture->setObjectName(QStringLiteral("storyPicture"));
-    m_status = makeLabel({}, QStringLiteral("secondary"), this);
-    m_status->setObjectName(QStringLiteral("storyStatus"));
-    m_status->setWordWrap(true);
+    m_status = makeParagraph({}, QStringLiteral("secondary"), this, "storyStatus");
     m_stepView = new QListView(this);
     m_stepView->setObjectName(QStringLiteral("storySteps"));
     m_stepView->setAccessibleName(tr("Steps; the picture shows the end of the selected one"));

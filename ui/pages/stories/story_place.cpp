@@ -21,12 +21,10 @@ StoryPlace::StoryPlace(Session& session, OpenCluster& open, const scenario::Scri
     , m_script(script)
     , m_here(new QRadioButton(tr("This cluster"), this))
     , m_elsewhere(new QRadioButton(tr("Its own cluster"), this))
-    , m_placeNote(makeLabel({}, u"secondary"_s, this))
+    , m_placeNote(makeParagraph({}, u"secondary"_s, this, "storyPlace"))
 {
     m_here->setObjectName(u"onOpenCluster"_s);
     m_elsewhere->setObjectName(u"onOwnCluster"_s);
-    m_placeNote->setObjectName(u"storyPlace"_s);
-    m_placeNote->setWordWrap(true);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);

@@ -57,9 +57,9 @@ TimelinePage::TimelinePage(const PageContext& context, QWidget* parent)
     , m_delegate(new LogDelegate(context.session, context.theme, this))
     , m_find(new QLineEdit(this))
     , m_levels(new QButtonGroup(this))
-    , m_node(new QPushButton(tr("All nodes"), this))
-    , m_toEnd(new QPushButton(tr("Go to the end"), this))
-    , m_problem(makeLabel({}, u"warning"_s, this))
+    , m_node(makeButton(tr("All nodes"), this, "logNode"))
+    , m_toEnd(makeLink(tr("Go to the end"), this))
+    , m_problem(makeParagraph({}, u"warning"_s, this, "logProblem"))
     , m_list(new QListView(this))
     , m_line(new QPlainTextEdit(this))
 {
@@ -90,8 +90,6 @@ void TimelinePage::build()
     m_line->setTabChangesFocus(true);
     m_line->setFixedHeight(wholeLineHeight);
     m_line->hide();
-    m_problem->setObjectName(u"logProblem"_s);
-    m_problem->setWordWrap(true);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(16, 8, 16, 12);
     layout->setSpacing(8);
@@ -125,7 +123,6 @@ QLayout* TimelinePage::buildFields()
         fields->addWidget(button);
     }
     connect(m_levels, &QButtonGroup::idClicked, this, &TimelinePage::applyFields);
-    m_node->setObjectName(u"logNode"_s);
     m_node->setAccessibleName(tr("Show the lines of one node"));
     m_node->setProperty("kind", u"small"_s);
     auto* nodes = new QMenu(m_node);
@@ -152,7 +149,6 @@ void TimelinePage::buildList()
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &TimelinePage::showLine);
     connect(m_list->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TimelinePage::showLine);
     connect(m_list, &QListView::activated, this, &TimelinePage::goToSubject);
-    m_toEnd->setProperty("kind", u"link"_s);
     m_toEnd->hide();
     connect(m_toEnd, &QPushButton::clicked, m_list, &QListView::scrollToBottom);
 }

@@ -38,8 +38,7 @@ void TitledCard::addToHead(QWidget* control)
 
 QLabel* TitledCard::addText(const QString& text, const QString& role)
 {
-    QLabel* label = makeLabel(text, role, this);
-    label->setWordWrap(true);
+    QLabel* label = makeParagraph(text, role, this);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_body->addWidget(label);
     return label;
@@ -51,13 +50,6 @@ void TitledCard::addControls(const QList<QWidget*>& controls)
     m_body->addLayout(row);
     for (QWidget* control : controls)
         row->addWidget(control);
-}
-
-QPushButton* TitledCard::makeButton(const QString& text, const char* name)
-{
-    auto* button = new QPushButton(text, this);
-    button->setObjectName(QLatin1String(name));
-    return button;
 }
 
 void fillWithScrolling(QWidget* page, QWidget* content)

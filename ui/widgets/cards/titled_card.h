@@ -25,8 +25,6 @@ public:
     QLabel* addText(const QString& text, const QString& role);
     // Adds a row of controls to the body, which continues below where it has no room.
     void addControls(const QList<QWidget*>& controls);
-    // The caller places the button. name: its object name.
-    QPushButton* makeButton(const QString& text, const char* name);
 
 private:
     ElidedLabel* m_title;

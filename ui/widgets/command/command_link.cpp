@@ -54,8 +54,7 @@ CommandLink::Script scriptOf(ClusterSource& source, CommandLink::Arguments argum
 // Returns the command's button "Copy".
 QWidget* addCommandTo(QFrame* popup, QBoxLayout* layout, const CommandLink::Command& command, int height)
 {
-    auto* copy = new QPushButton(CommandLink::tr("Copy"), popup);
-    copy->setProperty("kind", u"link"_s);
+    QPushButton* copy = makeLink(CommandLink::tr("Copy"), popup);
     copy->setAutoDefault(true);
     QObject::connect(copy, &QPushButton::clicked, popup, [popup, lines = command.lines] {
         QGuiApplication::clipboard()->setText(lines);

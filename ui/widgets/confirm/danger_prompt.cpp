@@ -29,8 +29,7 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
     setObjectName(QStringLiteral("dangerPrompt"));
     setWindowTitle(danger.question);
     setMinimumWidth(440);
-    auto* consequence = makeLabel(danger.consequence, QStringLiteral("secondary"), this);
-    consequence->setWordWrap(true);
+    QLabel* consequence = makeParagraph(danger.consequence, QStringLiteral("secondary"), this);
     auto* buttons = new DialogButtons(this);
     QPushButton* cancel = buttons->cancelButton();
     m_agree = buttons->addAccept(danger.act, QStringLiteral("agree"));
@@ -50,9 +49,9 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
         name->setObjectName(QStringLiteral("clusterName"));
         name->setAccessibleName(tr("The cluster's name"));
         layout->addSpacing(4);
-        auto* why = makeLabel(tr("%1 is marked as production. To continue, type its name:").arg(cluster.name),
-                              QStringLiteral("warning"), this);
-        why->setWordWrap(true);
+        QLabel* why =
+            makeParagraph(tr("%1 is marked as production. To continue, type its name:").arg(cluster.name),
+                          QStringLiteral("warning"), this);
         layout->addWidget(why);
         layout->addWidget(name);
         setTabOrder(name, cancel);

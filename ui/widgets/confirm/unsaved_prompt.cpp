@@ -20,8 +20,7 @@ UnsavedPrompt::UnsavedPrompt(const QString& draft, bool canSave, QWidget* parent
     setWindowTitle(tr("Unsaved changes"));
     setFixedWidth(480);
     QLabel* question =
-        makeLabel((canSave ? tr("Save %1?") : tr("Discard %1?")).arg(draft), u"strong"_s, this);
-    question->setWordWrap(true);
+        makeParagraph((canSave ? tr("Save %1?") : tr("Discard %1?")).arg(draft), u"strong"_s, this);
     auto* buttons = new DialogButtons(this, tr("Keep editing"));
     QPushButton* usual = buttons->cancelButton();
     QPushButton* discard = nullptr;

@@ -40,7 +40,7 @@ ChangedPrompt::ChangedPrompt(const Versions& versions, const Theme& theme, QWidg
     : QDialog(parent)
     , m_versions(versions)
     , m_merge(new MergeView(theme, this))
-    , m_progress(makeLabel({}, u"secondary"_s, this))
+    , m_progress(makeParagraph({}, u"secondary"_s, this))
     , m_guard(new DraftGuard(
           {.unsaved = [this] { return isVisible() && m_merge->isEdited() ? tr("your merge") : QString(); }},
           this))
@@ -52,7 +52,6 @@ ChangedPrompt::ChangedPrompt(const Versions& versions, const Theme& theme, QWidg
     auto* title = new ElidedLabel(u"headline"_s, this);
     title->setWhole(
         tr("%1 has changed since you opened it. This save has written nothing.").arg(versions.key));
-    m_progress->setWordWrap(true);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(12);

@@ -42,8 +42,7 @@ void FormGrid::adopt(const QString& label, const QString& name, QWidget* field)
 {
     field->setObjectName(name);
     field->setAccessibleName(label);
-    auto* error = makeLabel({}, QStringLiteral("bad"), m_parent);
-    error->setWordWrap(true);
+    QLabel* error = makeParagraph({}, QStringLiteral("bad"), m_parent);
     error->setObjectName(name + QStringLiteral("Error"));
     error->hide();
     if (m_errorLayout != nullptr)

@@ -4,6 +4,7 @@
 #include "nodecore/base/utf8.h"
 #include "ui/session/session.h"
 #include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/theme/tab_button.h"
 #include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/forms/form_checks.h"
@@ -28,12 +29,11 @@ FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* inspecto
     : QWidget(parent)
     , m_theme(theme)
     , m_through(new ThroughButton(theme, this))
-    , m_rule(new QFrame(this))
+    , m_rule(makeRule("across", this))
     , m_inspector(inspector)
 {
     setProperty("ground", QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
-    m_rule->setProperty("rule", QStringLiteral("across"));
     m_inspector->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_inspector->setMinimumHeight(leastInspectorHeight);
     auto* layout = new QVBoxLayout(this);

@@ -13,8 +13,8 @@ namespace ringmaster {
 
 OutcomeView::OutcomeView(QWidget* rows, QWidget* parent)
     : QWidget(parent)
-    , m_headline(makeLabel({}, QStringLiteral("good"), this))
-    , m_time(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_headline(makeLabel({}, QStringLiteral("good"), this, "outcome"))
+    , m_time(makeLabel({}, QStringLiteral("secondary"), this, "outcomeTime"))
     , m_link(new DetailsLink(tr("Details of the result"), this))
     , m_reason(makeLabel({}, QStringLiteral("bad"), this))
     , m_details(makeLabel({}, QStringLiteral("secondary"), this))
@@ -40,9 +40,7 @@ OutcomeView::OutcomeView(QWidget* rows, QWidget* parent)
     layout->addWidget(m_rows);
     connect(m_link, &DetailsLink::toggled, this, &OutcomeView::fold);
     m_link->setObjectName(QStringLiteral("outcomeDetails"));
-    m_time->setObjectName(QStringLiteral("outcomeTime"));
     clear();
-    m_headline->setObjectName(QStringLiteral("outcome"));
 }
 
 namespace {

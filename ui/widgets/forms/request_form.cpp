@@ -39,13 +39,12 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     , m_kind(std::move(kind))
     , m_grid(std::make_unique<FormGrid>(new QGridLayout(this), this))
     , m_messages(new MessageArea(this))
-    , m_advice(makeLabel({}, QStringLiteral("warning"), this))
+    , m_advice(makeParagraph({}, QStringLiteral("warning"), this))
     , m_siblings(new SiblingList(this))
     , m_outcome(new OutcomeView(m_siblings, this))
 {
     m_siblings->setObjectName(m_kind.name + QStringLiteral("Siblings"));
     m_advice->setObjectName(m_kind.name + QStringLiteral("Advice"));
-    m_advice->setWordWrap(true);
     m_advice->hide();
     m_grid->showErrorsIn(m_messages->lines());
     m_key = addLine(tr("Key"), m_kind.name + QStringLiteral("Key"), true);

@@ -73,10 +73,9 @@ void SiblingList::addRow(const SiblingRow& row)
         // one.
         const auto replaced = std::ranges::count_if(
             m_rows, [&row](const SiblingRow& each) { return covers(row.clock, each.clock); });
-        auto* use = new QPushButton(
-            replaced > 1 ? tr("use this clock (replaces %1)").arg(replaced) : tr("use this clock"), frame);
-        use->setProperty("kind", QStringLiteral("link"));
-        use->setObjectName(QStringLiteral("useClock"));
+        QPushButton* use =
+            makeLink(replaced > 1 ? tr("use this clock (replaces %1)").arg(replaced) : tr("use this clock"),
+                     frame, "useClock");
         use->setCursor(Qt::PointingHandCursor);
         use->setToolTip(plainToolTip(
             tr("The next write replaces this version and every other version that its clock covers.")));
@@ -114,8 +113,8 @@ void SiblingList::addWords(QWidget* frame, const SiblingRow& row) const
         frame->setToolTip(plainToolTip(tr("Content type: %1").arg(row.contentType)));
     if (row.ttl.count() == 0)
         return;
-    auto* ttl = makeLabel(tr("%1 left").arg(ttlText(row.ttl)), QStringLiteral("secondary"), frame);
-    ttl->setObjectName(QStringLiteral("siblingTtl"));
+    QLabel* ttl =
+        makeLabel(tr("%1 left").arg(ttlText(row.ttl)), QStringLiteral("secondary"), frame, "siblingTtl");
     ttl->setToolTip(plainToolTip(tr("The time until the value expires, when it was read.")));
     layout->addSpacing(8);
     layout->addWidget(ttl);
@@ -133,9 +132,7 @@ void SiblingList::addLinks()
     count->setWhole(words, Qt::ElideRight);
     layout->addWidget(count);
     layout->addStretch(1);
-    auto* all = new QPushButton(tr("use all clocks"), links);
-    all->setProperty("kind", QStringLiteral("link"));
-    all->setObjectName(QStringLiteral("useAllClocks"));
+    QPushButton* all = makeLink(tr("use all clocks"), links, "useAllClocks");
     all->setToolTip(plainToolTip(tr("The next write replaces every sibling.")));
     connect(all, &QPushButton::clicked, this, [this] { Q_EMIT clockTaken(mergedClock(m_rows)); });
     layout->addWidget(all);

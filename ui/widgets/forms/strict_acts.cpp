@@ -5,6 +5,7 @@
 #include "nodecore/base/decimal.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/writes/key_writer.h"
+#include "ui/theme/style_sheet.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -27,18 +28,16 @@ QString incrementCommand(const IncrementOrder& order, const QStringList& options
 StrictActs::StrictActs(CommandLink::Script command, QWidget* parent)
     : QWidget(parent)
     , m_ifAbsent(new QCheckBox(tr("Only if absent"), this))
-    , m_increment(new QPushButton(this))
+    , m_increment(makeButton({}, this, "increment"))
     , m_step(new QLineEdit(u"1"_s, this))
-    , m_startAnew(new QPushButton(tr("Start anew"), this))
+    , m_startAnew(makeButton(tr("Start anew"), this, "incrementAnew"))
 {
     constexpr int stepWidth = 56;
     m_ifAbsent->setObjectName(u"onlyIfAbsent"_s);
     m_ifAbsent->setToolTip(tr("The write fails if the key has a value, as when a lock is taken."));
-    m_increment->setObjectName(u"increment"_s);
     m_increment->setProperty("kind", u"bare"_s);
     m_increment->setToolTip(tr("Adds to the stored number. An absent key counts as 0."));
     m_step->setMaximumWidth(stepWidth);
-    m_startAnew->setObjectName(u"incrementAnew"_s);
     m_startAnew->setProperty("kind", u"bare"_s);
     m_startAnew->setToolTip(tr("Forgets the unconfirmed increment, which may have counted."));
     // The step is hidden while an increment waits for its repetition. The command would then count again.

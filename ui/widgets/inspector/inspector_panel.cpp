@@ -32,7 +32,7 @@ InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* pa
     , m_key(new KeyPane(theme, this))
     , m_node(new NodePane(this))
     , m_range(new RangePane(theme, this))
-    , m_back(new QPushButton(this))
+    , m_back(makeLink({}, this, "backToKey"))
     , m_aside(makeAside())
 {
     setProperty("ground", QStringLiteral("panel"));
@@ -161,8 +161,6 @@ void InspectorPanel::showSelection()
 
 QWidget* InspectorPanel::makeAside()
 {
-    m_back->setObjectName(QStringLiteral("backToKey"));
-    m_back->setProperty("kind", QStringLiteral("link"));
     connect(m_back, &QPushButton::clicked, this, [this] { m_session.select({}); });
     auto* aside = new QWidget(this);
     auto* link = new QHBoxLayout;
@@ -185,11 +183,10 @@ QWidget* InspectorPanel::makeEmptyPane()
     layout->setSpacing(8);
     layout->addWidget(makeLabel(tr("Who owns the ring"), QStringLiteral("title"), pane));
     layout->addWidget(m_ownership);
-    auto* hint = makeLabel(
+    QLabel* hint = makeParagraph(
         tr("Write or read a key, or find one with Ctrl+K, to see where it lives and which "
            "versions each node holds.\n\nClick on the ring for a range, or on a node inside the ring."),
         QStringLiteral("secondary"), pane);
-    hint->setWordWrap(true);
     hint->setMinimumWidth(1); // a long word must not widen the bars
     layout->addWidget(hint);
     layout->addStretch(1);

@@ -150,11 +150,11 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_title(new ElidedLabel(QStringLiteral("headline"), this))
-    , m_siblings(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_siblings(makeLabel({}, QStringLiteral("secondary"), this, "inspectedState"))
     , m_position(new ElidedLabel(QStringLiteral("secondary"), this))
-    , m_problem(makeLabel({}, QStringLiteral("bad"), this))
+    , m_problem(makeParagraph({}, QStringLiteral("bad"), this))
     , m_table(new PlacementTable(theme, this))
-    , m_note(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_note(makeParagraph({}, QStringLiteral("secondary"), this, "inspectedNote"))
     , m_conflict(new QPushButton(tr("Merge…"), this))
     , m_heal(new QPushButton(this))
     , m_history(new QPushButton(tr("History…"), this))
@@ -162,11 +162,7 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     , m_details(new DetailsLink(tr("Details of the key"), this))
 {
     m_title->setObjectName(QStringLiteral("inspectedKey"));
-    m_siblings->setObjectName(QStringLiteral("inspectedState"));
     m_position->setObjectName(QStringLiteral("inspectedPosition"));
-    m_problem->setWordWrap(true);
-    m_note->setObjectName(QStringLiteral("inspectedNote"));
-    m_note->setWordWrap(true);
     m_position->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_position->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* head = new QHBoxLayout;
@@ -301,8 +297,7 @@ QWidget* KeyPane::makeCard(const VersionCard& card)
     layout->addWidget(caption);
     if (card.deleted)
         return brief;
-    auto* value = makeLabel(card.value, QStringLiteral("mono"), brief);
-    value->setWordWrap(true);
+    QLabel* value = makeParagraph(card.value, QStringLiteral("mono"), brief);
     value->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     // A word without a break would otherwise widen the whole inspector.
     value->setMinimumWidth(1);

@@ -41,20 +41,17 @@ QString shareWords(int slots)
 
 NodePane::NodePane(QWidget* parent)
     : QWidget(parent)
-    , m_title(makeLabel({}, QStringLiteral("title"), this))
+    , m_title(makeLabel({}, QStringLiteral("title"), this, "inspectedNode"))
     , m_state(new ElidedLabel(QStringLiteral("good"), this))
-    , m_problem(makeLabel({}, QStringLiteral("bad"), this))
-    , m_advice(makeLabel({}, QStringLiteral("body"), this))
+    , m_problem(makeLabel({}, QStringLiteral("bad"), this, "nodeProblem"))
+    , m_advice(makeLabel({}, QStringLiteral("body"), this, "nodeAdvice"))
     , m_remedy(new QVBoxLayout)
     , m_ending(makeLabel({}, QStringLiteral("mono"), this))
     , m_facts(new QGridLayout)
-    , m_log(new QPushButton(tr("Show its log"), this))
+    , m_log(makeLink(tr("Show its log"), this))
     , m_buttons(new FlowLayout(4))
 {
-    m_problem->setObjectName(QStringLiteral("nodeProblem"));
-    m_advice->setObjectName(QStringLiteral("nodeAdvice"));
     m_advice->setContentsMargins(0, 8, 0, 4);
-    m_title->setObjectName(QStringLiteral("inspectedNode"));
     for (QLabel* label : {m_problem, m_advice, m_ending}) {
         label->setMinimumWidth(1); // a long path must not widen the pane
         label->setWordWrap(true);
@@ -80,7 +77,6 @@ NodePane::NodePane(QWidget* parent)
     layout->addWidget(m_ending);
     layout->addSpacing(4);
     layout->addLayout(m_facts);
-    m_log->setProperty("kind", QStringLiteral("link"));
     layout->addStretch(1);
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);

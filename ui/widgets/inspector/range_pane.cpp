@@ -30,9 +30,7 @@ RangePane::RangePane(const Theme& theme, QWidget* parent)
     lines->setSpacing(4);
     lines->addWidget(makeLabel(tr("ITS KEYS LIVE ON"), QStringLiteral("section"), body));
     lines->addWidget(m_table);
-    auto* trees = new QPushButton(tr("Compare the replicas"), body);
-    trees->setObjectName(QStringLiteral("openRangeTrees"));
-    trees->setProperty("kind", QStringLiteral("link"));
+    QPushButton* trees = makeLink(tr("Compare the replicas"), body, "openRangeTrees");
     connect(trees, &QPushButton::clicked, this, &RangePane::treesAsked);
     lines->addWidget(trees, 0, Qt::AlignLeft);
     lines->addStretch(1);

@@ -86,8 +86,8 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     : QDialog(parent)
     , m_key(std::move(key))
     , m_session(session)
-    , m_state(makeLabel({}, QStringLiteral("body"), this))
-    , m_problem(makeLabel({}, QStringLiteral("warning"), this))
+    , m_state(makeParagraph({}, QStringLiteral("body"), this, "undoState"))
+    , m_problem(makeParagraph({}, QStringLiteral("warning"), this, "undoProblem"))
     , m_presentClocks(new ClockTable(theme, this))
     , m_details(new DetailsLink(tr("Exact dots and actors"), this))
     , m_clockColumn(new ClockDelegate(theme, this))
@@ -100,10 +100,6 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     resize(1040, 640);
     auto* title = new ElidedLabel(QStringLiteral("title"), this);
     title->setWhole(visibleBytes(m_key.bytes()));
-    m_state->setObjectName(QStringLiteral("undoState"));
-    m_state->setWordWrap(true);
-    m_problem->setObjectName(QStringLiteral("undoProblem"));
-    m_problem->setWordWrap(true);
     m_problem->hide();
     m_versions->setObjectName(QStringLiteral("earlierValues"));
     m_versions->setAccessibleName(tr("Earlier versions"));
@@ -133,8 +129,7 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
 // No button is the default, so that Return in the table neither writes nor closes.
 QLayout* UndoPrompt::buildButtons()
 {
-    m_write = new QPushButton(tr("Write the earlier value"), this);
-    m_write->setObjectName(QStringLiteral("writeUndo"));
+    m_write = makeButton(tr("Write the earlier value"), this, "writeUndo");
     m_write->setShortcut(QKeySequence(tr("Ctrl+Return")));
     m_write->setToolTip(plainToolTip(tr("Write the earlier value (Ctrl+Return)")));
     connect(m_write, &QPushButton::clicked, this, &UndoPrompt::write);

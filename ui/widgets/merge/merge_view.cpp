@@ -2,6 +2,7 @@
 #include "ui/widgets/merge/merge_view.h"
 
 #include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/theme/tab_button.h"
 #include "ui/widgets/merge/merge_words.h"
 #include "ui/widgets/merge/parts_table.h"
@@ -58,7 +59,7 @@ MergeView::MergeView(const Theme& theme, QWidget* parent)
     , m_redo(makeUndoButton(tr("Redo"), QKeySequence::Redo, 1))
     , m_pages(new QStackedWidget(this))
     , m_table(new PartsTable(*m_model, theme, this))
-    , m_same(new QPushButton(this))
+    , m_same(makeLink({}, this, "mergeSame"))
     , m_whole(new WholeVersions(theme, this))
     , m_text(new TextMerge(theme, this))
 {
@@ -67,8 +68,6 @@ MergeView::MergeView(const Theme& theme, QWidget* parent)
     m_wholeTab->setObjectName(u"mergeWhole"_s);
     m_undo->setObjectName(u"mergeUndo"_s);
     m_redo->setObjectName(u"mergeRedo"_s);
-    m_same->setObjectName(u"mergeSame"_s);
-    m_same->setProperty("kind", u"link"_s);
     m_same->setCheckable(true);
     layOut();
     connectParts();
@@ -77,8 +76,7 @@ MergeView::MergeView(const Theme& theme, QWidget* parent)
 
 QPushButton* MergeView::makeUndoButton(const QString& text, QKeySequence::StandardKey keys, int steps)
 {
-    auto* button = new QPushButton(text, this);
-    button->setProperty("kind", u"link"_s);
+    QPushButton* button = makeLink(text, this);
     button->setToolTip(QKeySequence(keys).toString(QKeySequence::NativeText));
     button->setEnabled(false);
     new QShortcut(keys, button, button, &QPushButton::click);

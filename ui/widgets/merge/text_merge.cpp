@@ -22,15 +22,13 @@ TextMerge::TextMerge(const Theme& theme, QWidget* parent)
           theme, [this](int part, int version) { return offerOf(part, version); }, this))
     , m_editor(new MergeEditor(theme, this))
     , m_find(new FindBar(*m_editor, this))
-    , m_together(new QPushButton(tr("Take together"), this))
-    , m_next(new QPushButton(tr("Next clash"), this))
+    , m_together(makeButton(tr("Take together"), this, "mergeTogether"))
+    , m_next(makeButton(tr("Next clash"), this, "mergeNext"))
 {
     m_versions->setObjectName(u"mergeVersions"_s);
     m_versions->setAccessibleName(tr("The siblings, line by line"));
     m_versions->setAccessibleDescription(tr("Space takes these lines, or shows the equal ones."));
-    m_together->setObjectName(u"mergeTogether"_s);
     m_together->setToolTip(tr("Keep all lines that the siblings have added at this place"));
-    m_next->setObjectName(u"mergeNext"_s);
     m_next->setToolTip(tr("Go to the next open clash (F8)"));
     new QShortcut(QKeySequence(tr("F8")), m_next, m_next, &QPushButton::click);
     layOut();

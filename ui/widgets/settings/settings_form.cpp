@@ -136,9 +136,9 @@ QWidget* SettingsForm::makeRow(const OptionSpec& option)
     left->addStretch(1);
     // The help calls the value by the name of the argument.
     const bool namesValue = !option.argument.isEmpty() && !option.argument.contains(choices);
-    QLabel* help = makeLabel(namesValue ? u"%1: %2."_s.arg(option.argument, option.help) : option.help + u'.',
-                             u"secondary"_s, row);
-    help->setWordWrap(true);
+    QLabel* help =
+        makeParagraph(namesValue ? u"%1: %2."_s.arg(option.argument, option.help) : option.help + u'.',
+                      u"secondary"_s, row);
     help->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     auto* layout = new QHBoxLayout(row);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -22,7 +22,7 @@ ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
     : QDialog(parent)
     , m_subject(std::move(subject))
     , m_value(new ValueEditor(theme, this))
-    , m_problem(makeLabel({}, u"warning"_s, this))
+    , m_problem(makeParagraph({}, u"warning"_s, this))
     , m_guard(new DraftGuard({.unsaved = [this] { return draftName(); }}, this))
 {
     const crdt::Item& item = m_subject.item;
@@ -35,9 +35,7 @@ ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
     m_value->setNames(tr("Value"), u"itemText"_s);
     m_value->setValue(openedBytes());
     m_value->setReadOnly(m_subject.isReadOnly);
-    m_problem->setWordWrap(true);
-    auto* save = new QPushButton(tr("Save"), this);
-    save->setObjectName(u"itemSave"_s);
+    QPushButton* save = makeButton(tr("Save"), this, "itemSave");
     save->setShortcut(QKeySequence::Save);
     save->setEnabled(!m_subject.isReadOnly);
     auto* foot = new DialogButtons(this);

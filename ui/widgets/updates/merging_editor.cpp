@@ -48,17 +48,15 @@ MergingEditor::MergingEditor(const Theme& theme, QWidget* parent)
     , m_theme(theme)
     , m_heading(makeLabel({}, u"section"_s, this))
     , m_search(new QLineEdit(this))
-    , m_count(makeLabel({}, u"secondary"_s, this))
-    , m_number(makeLabel({}, u"figure"_s, this))
+    , m_count(makeLabel({}, u"secondary"_s, this, "editorCount"))
+    , m_number(makeLabel({}, u"figure"_s, this, "editorNumber"))
     , m_table(new TextTable(theme, {{tr("Name")}, {tr("Value")}}, this))
     , m_fields(new UpdateFields(u"editor"_s, this))
-    , m_open(new QPushButton(tr("Open…"), this))
+    , m_open(makeLink(tr("Open…"), this))
 {
     m_search->setObjectName(u"editorItemSearch"_s);
     m_search->setAccessibleName(tr("Search"));
     m_search->setPlaceholderText(m_search->accessibleName());
-    m_count->setObjectName(u"editorCount"_s);
-    m_number->setObjectName(u"editorNumber"_s);
     m_number->setAlignment(Qt::AlignCenter);
     m_number->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_table->setObjectName(u"editorItems"_s);
@@ -96,7 +94,6 @@ QLayout* MergingEditor::makeActs()
         row->addWidget(button);
     }
     m_acts.first()->setProperty("kind", u"primary"_s);
-    m_open->setProperty("kind", u"link"_s);
     m_open->setToolTip(tr("Edits the member or the field as text, JSON or hex, or takes it from a file."));
     row->addStretch(1);
     row->addWidget(m_open);

@@ -48,8 +48,7 @@ FindBar::FindBar(QPlainTextEdit& text, QWidget* parent)
     layout->addWidget(m_field, 1);
     layout->addWidget(m_result);
     const auto addButton = [&](const QString& sign, const QString& name, const std::function<void()>& act) {
-        auto* button = new QPushButton(sign, this);
-        button->setProperty("kind", u"link"_s);
+        QPushButton* button = makeLink(sign, this);
         button->setAccessibleName(name);
         button->setToolTip(name);
         connect(button, &QPushButton::clicked, this, act);

@@ -42,7 +42,7 @@ ValueEditor::ValueEditor(const Theme& theme, QWidget* parent)
     , m_find(new FindBar(*m_text, this))
     , m_heading(makeLabel({}, u"section"_s, this))
     , m_remark(makeLabel({}, u"warning"_s, this))
-    , m_menu(new QPushButton(this))
+    , m_menu(makeLink({}, this, "editorForm"))
     , m_forms(new QActionGroup(this))
 {
     setNames(tr("Value"), u"editorValue"_s);
@@ -115,8 +115,6 @@ void ValueEditor::buildMenu()
         ->setShortcutContext(Qt::WidgetShortcut);
     m_loadFile = menu->addAction(tr("Take the value from a file…"), this, [this] { askForFile(false); });
     menu->addAction(tr("Copy the value to a file…"), this, [this] { askForFile(true); });
-    m_menu->setObjectName(u"editorForm"_s);
-    m_menu->setProperty("kind", u"link"_s);
     m_menu->setAccessibleName(tr("Form of the value"));
     connect(m_menu, &QPushButton::clicked, menu,
             [this, menu] { menu->popup(m_menu->mapToGlobal(m_menu->rect().bottomLeft())); });

@@ -4,6 +4,7 @@
 #include "nodecore/base/utf8.h"
 #include "nodecore/io/files/durable_file.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/widgets/values/editable_text.h"
 #include "ui/widgets/values/fold_text.h"
 #include "ui/widgets/values/picture_view.h"
@@ -35,7 +36,7 @@ ValueView::ValueView(const Theme& theme, QWidget* parent)
     , m_text(new FoldText(theme, this))
     , m_image(new PictureView(this))
     , m_caption(new ElidedLabel(QStringLiteral("secondary"), this))
-    , m_menu(new QPushButton(this))
+    , m_menu(makeLink({}, this))
 {
     build();
     buildMenu();
@@ -81,7 +82,6 @@ void ValueView::buildMenu()
     };
     menu->addAction(tr("Copy"), this, copy)->setObjectName(QStringLiteral("copyValue"));
     menu->addAction(tr("Save as…"), this, [this] { save(); })->setObjectName(QStringLiteral("saveValue"));
-    m_menu->setProperty("kind", QStringLiteral("link"));
     m_menu->setAccessibleName(tr("Show, copy or save the value"));
     // Not setMenu(): its event loop would still run when a newer value deletes the view.
     connect(m_menu, &QPushButton::clicked, menu,

@@ -29,17 +29,14 @@ QLayout* stacked(QWidget* upper, QWidget* lower)
 
 FindingRow::FindingRow(const Theme& theme, QWidget* parent)
     : QWidget(parent)
-    , m_rule(new QFrame(this))
+    , m_rule(makeRule("across", this))
     , m_sign(new HealthSign(theme, this))
-    , m_title(makeLabel({}, QStringLiteral("headline"), this))
-    , m_text(makeLabel({}, QStringLiteral("body"), this))
+    , m_title(makeLabel({}, QStringLiteral("headline"), this, "findingTitle"))
+    , m_text(makeLabel({}, QStringLiteral("body"), this, "findingText"))
     , m_severity(makeLabel({}, QStringLiteral("secondary"), this))
     , m_time(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_button(new QPushButton(this))
+    , m_button(makeButton({}, this, "findingButton"))
 {
-    m_rule->setProperty("rule", QStringLiteral("across"));
-    m_title->setObjectName(QStringLiteral("findingTitle"));
-    m_text->setObjectName(QStringLiteral("findingText"));
     m_text->setProperty("tone", QStringLiteral("quiet"));
     for (QLabel* label : {m_title, m_text}) {
         label->setWordWrap(true);
@@ -50,7 +47,6 @@ FindingRow::FindingRow(const Theme& theme, QWidget* parent)
         label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
         label->setMinimumHeight(m_sign->height() - 2);
     }
-    m_button->setObjectName(QStringLiteral("findingButton"));
     QSizePolicy keepsRoom = m_button->sizePolicy();
     keepsRoom.setRetainSizeWhenHidden(true);
     m_button->setSizePolicy(keepsRoom);

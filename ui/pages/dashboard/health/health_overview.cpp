@@ -140,10 +140,8 @@ QLayout* HealthOverview::buildVerdict()
     m_recent->setObjectName(QStringLiteral("recentFindings"));
     m_recent->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_recent->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // the verdict has priority
-    m_presentButton = new QPushButton(tr("Now"), this);
-    m_presentButton->setObjectName(QStringLiteral("presentFindings"));
-    m_pastButton = new QPushButton(tr("Last week"), this);
-    m_pastButton->setObjectName(QStringLiteral("pastFindings"));
+    m_presentButton = makeButton(tr("Now"), this, "presentFindings");
+    m_pastButton = makeButton(tr("Last week"), this, "pastFindings");
     m_pastButton->setToolTip(tr("The findings that have ended (W)"));
     auto* layout = new QHBoxLayout;
     layout->setSpacing(6);
@@ -173,8 +171,7 @@ QWidget* HealthOverview::buildCard()
     m_list->setObjectName(QStringLiteral("findings"));
     connect(m_list, &FindingList::pressed, this, &HealthOverview::press);
     connect(m_list, &FindingList::rowsChanged, this, &HealthOverview::followRows);
-    m_rule = new QFrame(card);
-    m_rule->setProperty("rule", QStringLiteral("across"));
+    m_rule = makeRule("across", card);
     m_footer = new ElidedLabel(QStringLiteral("body"), card);
     m_footer->setObjectName(QStringLiteral("inOrder"));
     auto* footer = new QHBoxLayout;

@@ -45,8 +45,8 @@ KeyBoard::KeyBoard(const PageContext& context, QWidget* parent)
     : QWidget(parent)
     , m_context(context)
     , m_hot(context.session, [this] { showHot(); })
-    , m_hotNote(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_searchNote(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_hotNote(makeParagraph({}, QStringLiteral("secondary"), this))
+    , m_searchNote(makeParagraph({}, QStringLiteral("secondary"), this))
 {
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 4, 0, 4);
@@ -66,10 +66,7 @@ KeyBoard::KeyBoard(const PageContext& context, QWidget* parent)
     m_hotSlots->setObjectName(QStringLiteral("hotSlots"));
     m_largest->setObjectName(QStringLiteral("largestValues"));
     m_mostSiblings->setObjectName(QStringLiteral("mostSiblings"));
-    m_hotNote->setWordWrap(true);
-    m_searchNote->setWordWrap(true);
-    auto* again = new QPushButton(tr("Search again"), this);
-    again->setProperty("kind", QStringLiteral("link"));
+    QPushButton* again = makeLink(tr("Search again"), this);
     again->setShortcut(QKeySequence::Refresh);
     grid->addWidget(m_hotNote, 2, 0, 1, 2);
     grid->setRowMinimumHeight(3, 10);

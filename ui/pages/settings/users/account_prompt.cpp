@@ -18,8 +18,7 @@ namespace {
 
 QLabel* makeTwoLines(const QString& text, const QString& role, QWidget* parent)
 {
-    QLabel* label = makeLabel(text, role, parent);
-    label->setWordWrap(true);
+    QLabel* label = makeParagraph(text, role, parent);
     label->setAlignment(Qt::AlignTop);
     label->setMinimumHeight(2 * label->fontMetrics().lineSpacing());
     return label;

@@ -2,6 +2,7 @@
 #include "ui/pages/settings/users/open_cluster_card.h"
 
 #include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
 
 #include <QPushButton>
 
@@ -16,11 +17,11 @@ OpenClusterCard::OpenClusterCard(const PageContext& context, QWidget* parent)
         tr("This cluster is open, so it has no users: whoever reaches its nodes may read, change and delete "
            "everything. A cluster that the window makes on servers is closed from the start."),
         u"secondary"_s);
-    QPushButton* trial = makeButton(tr("Try users on a closed cluster"), "tryClosedCluster");
+    QPushButton* trial = makeButton(tr("Try users on a closed cluster"), this, "tryClosedCluster");
     trial->setToolTip(
         tr("Opens a window with one closed node on this machine. Closing the window deletes it."));
-    QPushButton* servers = makeButton(tr("Make a cluster on servers…"), "makeClosedCluster");
-    QPushButton* manual = makeButton(tr("Read about security"), "readAboutSecurity");
+    QPushButton* servers = makeButton(tr("Make a cluster on servers…"), this, "makeClosedCluster");
+    QPushButton* manual = makeButton(tr("Read about security"), this, "readAboutSecurity");
     addControls({trial, servers, manual});
     connect(trial, &QPushButton::clicked, this, &OpenClusterCard::trialAsked);
     connect(servers, &QPushButton::clicked, this, &OpenClusterCard::serversAsked);

@@ -24,12 +24,11 @@ SecretDialog::SecretDialog(const ClientToken& token, QWidget* parent)
     secret->setAccessibleName(tr("Access token"));
     secret->setProperty("data", QStringLiteral("true"));
     secret->setReadOnly(true);
-    QLabel* words = makeLabel(tr("Copy the access token now: it cannot be shown again. Clients send it as "
-                                 "\"Authorization: Bearer TOKEN\", and ringctl takes it from RINGCTL_TOKEN."),
-                              QStringLiteral("secondary"), this);
-    words->setWordWrap(true);
-    auto* copy = new QPushButton(tr("Copy"), this);
-    copy->setObjectName(QStringLiteral("copyToken"));
+    QLabel* words =
+        makeParagraph(tr("Copy the access token now: it cannot be shown again. Clients send it as "
+                         "\"Authorization: Bearer TOKEN\", and ringctl takes it from RINGCTL_TOKEN."),
+                      QStringLiteral("secondary"), this);
+    QPushButton* copy = makeButton(tr("Copy"), this, "copyToken");
     auto* buttons = new DialogButtons(this, tr("Close"));
     buttons->addMain(copy);
     auto* layout = new QVBoxLayout(this);

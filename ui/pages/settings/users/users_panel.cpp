@@ -109,11 +109,11 @@ QWidget* UsersPanel::makeUsers()
     m_users->setObjectName(u"userTable"_s);
     m_note = card->addText({}, u"secondary"_s);
     m_note->setObjectName(u"usersNote"_s);
-    m_addUser = card->makeButton(tr("Add a user…"), "addUser");
+    m_addUser = makeButton(tr("Add a user…"), card, "addUser");
     m_addUser->setProperty("kind", u"primary"_s);
-    m_changeUser = card->makeButton(tr("Change…"), "changeUser");
-    m_signInAs = card->makeButton(tr("Sign in as this user…"), "signInAsUser");
-    m_removeUser = card->makeButton(tr("Remove…"), "removeUser");
+    m_changeUser = makeButton(tr("Change…"), card, "changeUser");
+    m_signInAs = makeButton(tr("Sign in as this user…"), card, "signInAsUser");
+    m_removeUser = makeButton(tr("Remove…"), card, "removeUser");
     m_removeUser->setProperty("tone", QStringLiteral("bad"));
     card->addControls({m_addUser, m_changeUser, m_signInAs, m_removeUser});
     connect(m_addUser, &QPushButton::clicked, &m_acts, &AccountActs::addUser);
@@ -133,8 +133,8 @@ QWidget* UsersPanel::makeTokens()
         addAccountTable(*card, m_context.theme,
                         {{tr("User")}, {tr("Label")}, {tr("Expires"), 200}, {tr("Id")}}, tr("Access tokens"));
     m_tokens->setObjectName(u"tokenTable"_s);
-    m_addToken = card->makeButton(tr("Make an access token…"), "addToken");
-    m_revoke = card->makeButton(tr("Revoke…"), "revokeToken");
+    m_addToken = makeButton(tr("Make an access token…"), card, "addToken");
+    m_revoke = makeButton(tr("Revoke…"), card, "revokeToken");
     m_revoke->setProperty("tone", QStringLiteral("bad"));
     card->addControls({m_addToken, m_revoke});
     connect(m_addToken, &QPushButton::clicked, this,
@@ -151,8 +151,8 @@ QWidget* UsersPanel::makeGrants()
     m_grants = addAccountTable(*m_grantsCard, m_context.theme,
                                {{tr("Keys that begin with")}, {tr("Role"), 90}}, tr("Grants"));
     m_grants->setObjectName(u"grantTable"_s);
-    m_addGrant = m_grantsCard->makeButton(tr("Add a grant…"), "addGrant");
-    m_removeGrant = m_grantsCard->makeButton(tr("Take away…"), "removeGrant");
+    m_addGrant = makeButton(tr("Add a grant…"), m_grantsCard, "addGrant");
+    m_removeGrant = makeButton(tr("Take away…"), m_grantsCard, "removeGrant");
     m_grantsCard->addControls({m_addGrant, m_removeGrant});
     connect(m_addGrant, &QPushButton::clicked, this, [this] { m_acts.addGrant(chosenUser()->user); });
     connect(m_removeGrant, &QPushButton::clicked, this,
@@ -166,7 +166,7 @@ QWidget* UsersPanel::makeSelf()
 {
     auto* card = new TitledCard(tr("You"), this);
     m_self = card->addText({}, u"secondary"_s);
-    m_password = card->makeButton(tr("Change your password…"), "changePassword");
+    m_password = makeButton(tr("Change your password…"), card, "changePassword");
     card->addControls({m_password});
     connect(m_password, &QPushButton::clicked, &m_acts, &AccountActs::changePassword);
     return card;
