@@ -10,10 +10,10 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollArea>
@@ -38,9 +38,7 @@ ReplayView::ReplayView(Playback& playback, const Theme& theme, QWidget* parent)
     columns->addLayout(makeMiddle(), 1);
     columns->addWidget(makeRule("down", this));
     columns->addWidget(new StatePanel(playback, theme, this));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(this, 0);
     layout->addLayout(columns, 1);
     layout->addWidget(makeRule("across", this));
     layout->addWidget(new TransportBar(playback, theme, this));

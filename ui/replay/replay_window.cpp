@@ -6,11 +6,11 @@
 #include "ui/shell/help_sheets.h"
 #include "ui/shell/theme_button.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/window_size.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QFileDialog>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -34,9 +34,7 @@ ReplayWindow::ReplayWindow(Theme& theme, QString programFolder)
     QFrame* rule = makeRule("across", central);
     m_pages = new QStackedWidget(central);
     m_pages->addWidget(makeNotice());
-    auto* layout = new QVBoxLayout(central);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(central, 0);
     layout->addWidget(makeTop());
     layout->addWidget(rule);
     layout->addWidget(m_pages, 1);

@@ -11,6 +11,7 @@
 #include "ui/session/access/login_store.h"
 #include "ui/session/words.h"
 #include "ui/shell/theme_button.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/window_size.h"
 #include "ui/widgets/confirm/danger_prompt.h"
@@ -21,7 +22,6 @@
 #include <QLabel>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 namespace {
@@ -41,9 +41,7 @@ ClustersWindow::ClustersWindow(Theme& theme, QWidget* parent)
     setWindowIcon(QIcon(QStringLiteral(":/ringmaster/icon.png")));
     setOpeningSize(this);
     auto* central = new QWidget(this);
-    auto* layout = new QVBoxLayout(central);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(central, 0);
     layout->addWidget(makeTop());
     QFrame* rule = makeRule("across", central);
     layout->addWidget(rule);
@@ -130,9 +128,7 @@ QWidget* ClustersWindow::makeClusters()
     m_forgotten->hide();
     m_grid = new QGridLayout;
     m_grid->setSpacing(16);
-    auto* column = new QVBoxLayout(left);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    QVBoxLayout* column = bareColumn(left, 4);
     column->addWidget(makeLabel(tr("Your clusters"), QStringLiteral("title"), left));
     column->addWidget(m_words);
     column->addSpacing(8);
@@ -150,9 +146,7 @@ QWidget* ClustersWindow::makeForms()
     m_new = new NewClusterForm(right);
     m_servers = new ServersForm(m_theme, right);
     m_attach = new AttachForm(m_theme, right);
-    auto* column = new QVBoxLayout(right);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(16);
+    QVBoxLayout* column = bareColumn(right, 16);
     column->addWidget(m_new);
     column->addWidget(m_servers);
     column->addWidget(m_attach);

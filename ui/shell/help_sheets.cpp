@@ -3,6 +3,7 @@
 
 #include "nodecore/base/build.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QDialog>
@@ -41,9 +42,7 @@ void openSheet(const char* name, const QString& title, QWidget* content, QWidget
 void showShortcuts(const QList<ShortcutGroup>& groups, QWidget* parent)
 {
     auto* content = new QWidget;
-    auto* columns = new QHBoxLayout(content);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(32);
+    QHBoxLayout* columns = bareRow(content, 32);
     const std::array grids{new QGridLayout, new QGridLayout};
     for (const ShortcutGroup& group : groups) {
         if (group.keys.isEmpty())

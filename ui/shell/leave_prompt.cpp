@@ -3,9 +3,9 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QLabel>
 #include <QPushButton>
@@ -35,9 +35,7 @@ LeavePrompt::LeavePrompt(const LooseEnds& ends, QWidget* parent)
     setObjectName(QStringLiteral("leavePrompt"));
     setWindowTitle(tr("Close Ringmaster"));
     setMinimumWidth(440);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     const bool canStop = !ends.runningNodes.isEmpty();
     addText(canStop
                 ? tr("Stop the nodes? Still running: %1").arg(ends.runningNodes.join(QStringLiteral(", ")))

@@ -10,10 +10,10 @@
 #include "ui/shell/page_deck.h"
 #include "ui/shell/section_rail.h"
 #include "ui/shell/status_line.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/inspector_panel.h"
 
-#include <QBoxLayout>
 #include <QSplitter>
 
 #include <algorithm>
@@ -63,9 +63,7 @@ void PageArea::build()
     m_across->setChildrenCollapsible(false);
     connect(m_across, &QSplitter::splitterMoved, this, [this] { m_columnWidth = m_forms->width(); });
     QFrame* rule = makeRule("down", this);
-    auto* columns = new QHBoxLayout(this);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(0);
+    QHBoxLayout* columns = bareRow(this, 0);
     columns->addWidget(rail);
     columns->addWidget(rule);
     columns->addWidget(m_across, 1);

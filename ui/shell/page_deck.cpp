@@ -2,9 +2,9 @@
 #include "ui/shell/page_deck.h"
 
 #include "ui/shell/section_rail.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/tab_button.h"
 
-#include <QBoxLayout>
 #include <QEvent>
 #include <QStackedWidget>
 
@@ -52,9 +52,7 @@ PageDeck::PageDeck(SectionRail& rail, QWidget* parent)
     auto* left = new QVBoxLayout;
     left->addLayout(m_row);
     left->addWidget(m_stack, 1);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QHBoxLayout* layout = bareRow(this, 0);
     layout->addLayout(left, 1);
     layout->addWidget(m_side);
     connect(&m_rail, &SectionRail::sectionAsked, this,
@@ -99,9 +97,7 @@ QPushButton* PageDeck::addToggle(const PageSpec& spec)
 QWidget* PageDeck::holderFor(QWidget* tools)
 {
     auto* holder = new QWidget(this);
-    auto* layout = new QHBoxLayout(holder);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QHBoxLayout* layout = bareRow(holder, 8);
     if (tools != nullptr) {
         layout->addWidget(tools);
         tools->show();

@@ -15,9 +15,9 @@
 #include "ui/shell/status_line.h"
 #include "ui/shell/top_bar.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/widgets/nodes/node_marks.h"
 
-#include <QBoxLayout>
 #include <QLineEdit>
 #include <QStackedWidget>
 
@@ -57,9 +57,7 @@ void WindowFrame::build()
 {
     m_middle->addWidget(m_start);
     m_middle->addWidget(m_area);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(this, 0);
     layout->addWidget(m_top);
     layout->addWidget(makeRule("across", this));
     layout->addWidget(m_middle, 1);

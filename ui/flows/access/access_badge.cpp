@@ -5,9 +5,9 @@
 #include "ui/flows/access/security_notice.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -39,9 +39,7 @@ AccessBadge::AccessBadge(Session& session, QWidget* parent)
     , m_user(makeButton({}, this, "signedInAs"))
 {
     m_user->setProperty("kind", u"bar"_s);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QHBoxLayout* layout = bareRow(this, 8);
     for (QWidget* part : std::initializer_list<QWidget*>{m_insecure, m_expiry, m_user}) {
         layout->addWidget(part, 0, Qt::AlignVCenter);
         part->hide();

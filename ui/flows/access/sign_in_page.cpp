@@ -2,6 +2,7 @@
 #include "ui/flows/access/sign_in_page.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/forms/request_button.h"
 
@@ -147,9 +148,7 @@ QLineEdit* SignInPage::addFile(FormGrid& grid, const QString& label, const QStri
     auto* choose = new QPushButton(tr("Choose…"), both);
     choose->setAccessibleName(tr("Choose a file: %1").arg(label));
     connect(choose, &QPushButton::clicked, field, [field] { chooseFileFor(field); });
-    auto* row = new QHBoxLayout(both);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    QHBoxLayout* row = bareRow(both, 8);
     row->addWidget(field, 1);
     row->addWidget(choose);
     grid.addField(label, name + u"Row"_s, both);

@@ -6,11 +6,11 @@
 #include "ui/session/cluster_source.h"
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/forms/form_grid.h"
 
-#include <QBoxLayout>
 #include <QComboBox>
 #include <QGridLayout>
 #include <QLabel>
@@ -55,10 +55,8 @@ AlertsDialog::AlertsDialog(ClusterSource& source, const AlertStatus& status, QWi
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Alerts"));
-    auto* layout = new QVBoxLayout(this);
+    QVBoxLayout* layout = dialogColumn(this, 12);
     layout->setSizeConstraint(QLayout::SetFixedSize);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(12);
     layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
     layout->addWidget(makeAlertsParagraph(
         tr("The nodes send a message when a finding begins and when it ends, also while this machine is off. "

@@ -5,10 +5,10 @@
 #include "ui/flows/alerts/alerts_dialog.h"
 #include "ui/session/session.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/theme.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
 
 namespace ringmaster {
@@ -32,9 +32,7 @@ AlertsLink::AlertsLink(Session& session, const Theme& theme, QWidget* parent)
     m_words->setObjectName(u"alertsLine"_s);
     m_words->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_change->setAccessibleName(tr("Change the alerts"));
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QHBoxLayout* layout = bareRow(this, 4);
     layout->addWidget(m_words, 1);
     layout->addWidget(m_change);
     connect(m_change, &QPushButton::clicked, this, &AlertsLink::openDialog);

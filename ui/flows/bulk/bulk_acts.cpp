@@ -14,6 +14,7 @@
 #include "ui/session/session.h"
 #include "ui/session/words.h"
 #include "ui/session/writes/key_writer.h"
+#include "ui/theme/layouts.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
@@ -21,7 +22,6 @@
 #include <QFileDialog>
 #include <QPlainTextEdit>
 #include <QPointer>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -49,8 +49,7 @@ QString whyNotDelete(ClusterSource& source, const KeyChoice& choice)
 QWidget* makeDeleteDetails(const ChosenKeys& keys, const QString& script)
 {
     auto* details = new QWidget;
-    auto* layout = new QVBoxLayout(details);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* layout = bareColumn(details);
     auto* names = new QPlainTextEdit(keyLines(keys, keysNamedInQuestion), details);
     names->setObjectName(QStringLiteral("keysToDelete"));
     names->setAccessibleName(BulkActs::tr("The keys"));

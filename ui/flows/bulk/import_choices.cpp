@@ -3,6 +3,7 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/details_link.h"
+#include "ui/theme/layouts.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -38,17 +39,14 @@ ImportChoices::ImportChoices(QString path, QWidget* parent)
     m_more->setObjectName(u"importMore"_s);
     connect(m_more, &DetailsLink::toggled, rare, &QWidget::setVisible);
     auto* usual = new QFormLayout;
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* rows = bareColumn(this);
     rows->addLayout(usual);
     rows->addWidget(m_more, 0, Qt::AlignLeft);
     rows->addWidget(rare);
     m_key = addChoice(usual, tr("Key"), u"importKeyColumn"_s);
     m_value = addChoice(usual, tr("Value"), u"importValueColumn"_s);
     setTabOrder(m_value, m_more);
-    auto* columns = new QHBoxLayout(rare);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(24);
+    QHBoxLayout* columns = bareRow(rare, 24);
     for (QFormLayout* form : {m_file, m_table}) {
         form->setSpacing(8);
         columns->addLayout(form, 1);

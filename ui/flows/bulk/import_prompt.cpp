@@ -5,6 +5,7 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -64,9 +65,7 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
     buttons->addAside(new CommandLink(
         source, [this] { return arguments(); }, this));
     buttons->addMain(m_import);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->addWidget(makeLabel(tr("Import %1").arg(beginningOf(QFileInfo(path).fileName().toUtf8(), 50)),
                                 u"title"_s, this));
     layout->addWidget(m_choices);

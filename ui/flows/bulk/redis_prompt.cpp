@@ -3,6 +3,7 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -38,9 +39,7 @@ RedisPrompt::RedisPrompt(ClusterSource& source, std::function<QList<QUrl>()> nod
     m_details->setTabChangesFocus(true);
     connect(m_compare, &QPushButton::clicked, this, &RedisPrompt::compare);
     connect(m_import, &QPushButton::clicked, this, &RedisPrompt::askImport);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->addWidget(makeLabel(windowTitle(), u"title"_s, this));
     layout->addWidget(
         makeLabel(tr("Copies strings, hashes and sets with their TTLs. The server is only read."),

@@ -3,11 +3,11 @@
 
 #include "nodecore/base/typed_text.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QLabel>
 #include <QLineEdit>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -70,9 +70,7 @@ PositionsField::PositionsField(QWidget* parent)
     m_text->setObjectName(QStringLiteral("tokenPositions"));
     m_text->setProperty("data", QStringLiteral("true"));
     m_error->hide();
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(this, 4);
     layout->addWidget(m_label);
     layout->addWidget(m_text);
     layout->addWidget(m_error);

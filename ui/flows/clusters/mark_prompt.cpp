@@ -3,18 +3,17 @@
 
 #include "ui/theme/dialog_buttons.h"
 #include "ui/theme/glyphs.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/theme.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QCoreApplication>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -88,9 +87,7 @@ MarkPrompt::MarkPrompt(const ClusterMark& mark, const Theme& theme, QWidget* par
                       QStringLiteral("secondary"), this);
     auto* buttons = new DialogButtons(this);
     QPushButton* save = buttons->addAccept(tr("Save"), QStringLiteral("saveMark"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->addWidget(makeLabel(tr("Name"), QStringLiteral("secondary"), this));
     layout->addWidget(m_name);
     layout->addWidget(makeLabel(tr("Colour"), QStringLiteral("secondary"), this));

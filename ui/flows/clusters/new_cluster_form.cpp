@@ -3,6 +3,7 @@
 
 #include "ui/theme/details_link.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/forms/form_grid.h"
 #include "ui/widgets/settings/settings_button.h"
@@ -22,14 +23,6 @@ namespace ringmaster {
 namespace {
 
 constexpr int numberWidth = 44;
-
-QHBoxLayout* makeRow(QWidget* owner)
-{
-    auto* row = new QHBoxLayout(owner);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
-    return row;
-}
 
 QPushButton* addChoice(QButtonGroup* group, QHBoxLayout* row, const QString& text, int id)
 {
@@ -118,7 +111,7 @@ QWidget* NewClusterForm::makeSettings()
 QWidget* NewClusterForm::makeNodeChoice()
 {
     auto* owner = new QWidget(this);
-    auto* row = makeRow(owner);
+    QHBoxLayout* row = bareRow(owner, 8);
     m_nodes = new QButtonGroup(this);
     for (const int count : {1, 3, 5, 7, 12}) {
         auto* button = addChoice(m_nodes, row, QString::number(count), count);
@@ -133,7 +126,7 @@ QWidget* NewClusterForm::makeNodeChoice()
 QWidget* NewClusterForm::makeCopies()
 {
     auto* owner = new QWidget(this);
-    auto* row = makeRow(owner);
+    QHBoxLayout* row = bareRow(owner, 8);
     const auto add = [&](const QString& letter, const QString& name, const QString& meaning) {
         auto* edit = new QLineEdit(owner);
         edit->setFixedWidth(numberWidth);
@@ -155,7 +148,7 @@ QWidget* NewClusterForm::makeCopies()
 QWidget* NewClusterForm::makePartitioners()
 {
     auto* owner = new QWidget(this);
-    auto* row = makeRow(owner);
+    QHBoxLayout* row = bareRow(owner, 8);
     m_partitioner = new QButtonGroup(this);
     addChoice(m_partitioner, row, QStringLiteral("md5"), 0)->setChecked(true);
     addChoice(m_partitioner, row, QStringLiteral("md5-mod-10000"), 1)
@@ -167,7 +160,7 @@ QWidget* NewClusterForm::makePartitioners()
 QWidget* NewClusterForm::makeFolder()
 {
     auto* owner = new QWidget(this);
-    auto* row = makeRow(owner);
+    QHBoxLayout* row = bareRow(owner, 8);
     m_folder = new QLineEdit(owner);
     m_folder->setObjectName(QStringLiteral("newFolder"));
     m_folder->setAccessibleName(tr("Folder"));

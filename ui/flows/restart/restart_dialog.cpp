@@ -3,10 +3,10 @@
 
 #include "ui/session/access/cluster_access.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -69,9 +69,7 @@ void RestartDialog::buildLayout()
     m_cancel->disconnect(this); // see cancelOrClose()
     buttons->addMain(m_start);
     buttons->pressOnReturn(m_cancel); // the Return key restarts nothing by accident
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->addWidget(makeLabel(tr("Restart all nodes, one at a time"), QStringLiteral("strong"), this));
     layout->addWidget(explanation);
     layout->addWidget(m_table);

@@ -6,10 +6,10 @@
 #include "ui/flows/servers/long_text.h"
 #include "ui/flows/servers/path_field.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
-#include <QBoxLayout>
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
@@ -43,10 +43,8 @@ AuthorityDialog::AuthorityDialog(const QString& folder, const QString& cluster, 
     auto* buttons = new DialogButtons(this);
     buttons->addAside(new CommandLink(command, this));
     buttons->addMain(save);
-    auto* layout = new QVBoxLayout(this);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->setSizeConstraint(QLayout::SetFixedSize);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
     layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
     layout->addWidget(words);
     layout->addWidget(path);

@@ -12,10 +12,10 @@
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 
@@ -87,17 +87,13 @@ void JobDialog::buildLayout()
         makeLabel(tr("To continue, type %1:").arg(visibleText(m_setup.nameToType)), u"warning"_s, m_naming));
     naming->addWidget(m_name, 1);
     auto* content = new QWidget(this);
-    auto* middle = new QVBoxLayout(content);
-    middle->setContentsMargins(0, 0, 0, 0);
-    middle->setSpacing(8);
+    QVBoxLayout* middle = bareColumn(content, 8);
     if (m_form != nullptr)
         middle->addWidget(m_form);
     middle->addWidget(m_plan);
     m_middle = new FittedScroll(content, jobDialogWidth, this);
-    auto* layout = new QVBoxLayout(this);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->setSizeConstraint(QLayout::SetFixedSize);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
     layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
     layout->addWidget(explanation);
     layout->addWidget(warning);

@@ -3,10 +3,10 @@
 
 #include "nodecore/admin/servers/node_settings.h"
 #include "ui/flows/servers/path_field.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/settings/settings_button.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QLineEdit>
@@ -46,9 +46,7 @@ JobForm::JobForm(JobRequest request, NodeSettings present, QWidget* parent)
     m_fold->setHidden(fields.options.isEmpty());
     m_main->setHidden(fields.main.isEmpty());
     m_options->hide();
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(this, 4);
     layout->addWidget(m_main);
     layout->addWidget(m_fold, 0, Qt::AlignRight);
     layout->addWidget(m_options);

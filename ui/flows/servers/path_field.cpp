@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/servers/path_field.h"
 
-#include <QBoxLayout>
+#include "ui/theme/layouts.h"
+
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
@@ -14,9 +15,7 @@ PathField::PathField(Kind kind, QWidget* parent)
 {
     auto* choose = new QPushButton(tr("Choose…"), this);
     choose->setAutoDefault(false);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    QHBoxLayout* row = bareRow(this, 8);
     row->addWidget(m_line, 1);
     row->addWidget(choose);
     connect(choose, &QPushButton::clicked, this, [this, kind] {

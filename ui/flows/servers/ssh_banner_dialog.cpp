@@ -4,10 +4,10 @@
 #include "ui/flows/servers/long_text.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QApplication>
-#include <QBoxLayout>
 #include <QLabel>
 
 namespace ringmaster {
@@ -42,10 +42,8 @@ SshBannerDialog::SshBannerDialog(QWidget* parent)
     setAttribute(Qt::WA_ShowWithoutActivating); // the user may be typing a password
     setWindowTitle(tr("Messages at the login"));
     m_view->setFixedWidth(sshBannerWidth);
-    auto* layout = new QVBoxLayout(this);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->setSizeConstraint(QLayout::SetFixedSize);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
     layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
     layout->addWidget(m_view);
     layout->addLayout(new DialogButtons(this, tr("Close")));

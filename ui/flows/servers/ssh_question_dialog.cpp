@@ -3,10 +3,10 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QApplication>
-#include <QBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMainWindow>
@@ -87,10 +87,8 @@ SshQuestionDialog::SshQuestionDialog(const SshQuestion& question, QWidget* paren
                     : question.isOfJumpHost ? tr("Log in to the jump host of %1")
                                             : tr("Log in to %1"))
                        .arg(visibleText(question.server)));
-    auto* layout = new QVBoxLayout(this);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->setSizeConstraint(QLayout::SetFixedSize);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
     const auto addText = [&](const QString& text, const QString& role) {
         QLabel* label = makeParagraph(text, role, this);
         label->setFixedWidth(sshPromptWidth);

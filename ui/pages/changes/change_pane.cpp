@@ -5,11 +5,11 @@
 #include "nodecore/client/undo.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/diff_view.h"
 
-#include <QBoxLayout>
 #include <QPushButton>
 
 namespace ringmaster {
@@ -49,8 +49,7 @@ ChangePane::ChangePane(const PageContext& context, QWidget* parent)
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
     head->addWidget(m_open);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* layout = bareColumn(this);
     layout->addLayout(head);
     layout->addWidget(m_facts);
     layout->addWidget(m_difference, 1);

@@ -6,6 +6,7 @@
 #include "ui/pages/check/verdict_card.h"
 #include "ui/session/access/permissions.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
@@ -13,10 +14,8 @@
 
 #include <QAction>
 #include <QCheckBox>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -83,16 +82,13 @@ void CheckPage::build()
     m_strict->setToolTip(tr("Checks locks and counters instead of ordinary keys"));
     connect(m_strict, &QCheckBox::clicked, this, &CheckPage::showNow);
     m_tools = new QWidget(this);
-    auto* tools = new QHBoxLayout(m_tools);
-    tools->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout* tools = bareRow(m_tools);
     tools->addWidget(m_strict);
     tools->addWidget(m_toggle);
     auto* cards = new QWidget(this);
     m_verdict = new VerdictCard(m_context.theme, cards);
     m_dial = new StalenessCard(m_context.theme, m_context.session, m_staleness, cards);
-    auto* column = new QVBoxLayout(cards);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(12);
+    QVBoxLayout* column = bareColumn(cards, 12);
     column->addWidget(m_verdict);
     column->addWidget(m_dial, 1);
     auto* body = new ScrollBody(cards, this);

@@ -4,6 +4,7 @@
 #include "ui/session/access/permissions.h"
 #include "ui/theme/details_link.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/causality/causality_area.h"
 #include "ui/widgets/clocks/copy_clocks.h"
@@ -11,7 +12,6 @@
 #include "ui/widgets/merge/merge_words.h"
 #include "ui/widgets/values/value_view.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
@@ -141,9 +141,7 @@ void ConflictView::layOut()
     foot->setSpacing(12);
     foot->addWidget(m_write);
     foot->addWidget(m_foot, 1);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = bareColumn(this, 8);
     layout->addWidget(makeScrolledPart(), 1);
     layout->addLayout(foot);
     orderTabsAsLaidOut(this);
@@ -161,9 +159,7 @@ QWidget* ConflictView::makeScrolledPart()
     auto* reasons = new QHBoxLayout;
     reasons->addWidget(m_graphArea, 1);
     reasons->addWidget(m_clocks, 0, Qt::AlignVCenter);
-    auto* layout = new QVBoxLayout(body);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = bareColumn(body, 8);
     layout->addLayout(sentence);
     layout->addLayout(reasons);
     layout->addWidget(m_soleValue, 1);

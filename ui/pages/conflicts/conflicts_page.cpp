@@ -12,18 +12,17 @@
 #include "ui/session/writes/key_writer.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/merge/merge_draft.h"
 
 #include <QAction>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QListView>
 #include <QPushButton>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -66,9 +65,7 @@ void ConflictsPage::build()
     m_right->addWidget(m_empty);
     m_right->addWidget(buildConflict());
     QFrame* rule = makeRule("down", this);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QHBoxLayout* layout = bareRow(this, 0);
     layout->addWidget(buildList());
     layout->addWidget(rule);
     layout->addWidget(m_right, 1);

@@ -9,10 +9,10 @@
 #include "ui/session/words.h"
 #include "ui/session/writes/key_writer.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
-#include <QBoxLayout>
 #include <QComboBox>
 #include <QLabel>
 #include <QProgressBar>
@@ -140,9 +140,7 @@ void RuleDialog::build()
     buttons->addAside(m_progress);
     buttons->addMain(m_apply);
     buttons->pressOnReturn(m_close);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(12);
+    QVBoxLayout* layout = dialogColumn(this, 12);
     layout->addWidget(makeLabel(windowTitle(), u"title"_s, this));
     layout->addLayout(head);
     layout->addWidget(m_table, 1);

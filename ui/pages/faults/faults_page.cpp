@@ -10,13 +10,13 @@
 #include "ui/pages/faults/scenario_box.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/cards/titled_card.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QAction>
 #include <QDateTime>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QListView>
@@ -24,7 +24,6 @@
 #include <QScrollBar>
 #include <QShortcut>
 #include <QTableView>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -83,9 +82,7 @@ QWidget* FaultsPage::buildWhyNot()
 {
     m_whyPart = new QWidget(this);
     m_why = makeParagraph({}, QStringLiteral("body"), m_whyPart, "whyNoFaults");
-    auto* lines = new QVBoxLayout(m_whyPart);
-    lines->setContentsMargins(0, 0, 0, 0);
-    lines->setSpacing(8);
+    QVBoxLayout* lines = bareColumn(m_whyPart, 8);
     lines->addWidget(m_why);
     if (m_context.session.source().isOnServers()) {
         QPushButton* allow = makeButton(tr("Allow fault injection…"), m_whyPart, "allowFaults");
@@ -122,9 +119,7 @@ QWidget* FaultsPage::buildLinks()
     connect(m_matrix->selectionModel(), &QItemSelectionModel::currentChanged, this, &FaultsPage::showLink);
     connect(m_matrix, &QTableView::activated, m_card, [this] { m_card->setFocus(); });
     connect(m_card, &LinkCard::changeAsked, this, &FaultsPage::changeLink);
-    auto* layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = bareColumn(part, 8);
     QLabel* legend = makeParagraph(tr("Round trips in milliseconds. Rows send, columns receive."),
                                    QStringLiteral("secondary"), part);
     layout->addWidget(legend);
@@ -162,9 +157,7 @@ QWidget* FaultsPage::buildBroken()
     first->addWidget(makeLabel(tr("Broken on purpose"), QStringLiteral("strong"), part));
     first->addWidget(m_count, 1);
     first->addWidget(m_healAll);
-    auto* layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(part, 4);
     layout->addLayout(first);
     layout->addWidget(m_broken, 1);
     return part;
@@ -177,9 +170,7 @@ QWidget* FaultsPage::buildBreakers()
     m_scenarios = new ScenarioBox(m_context, m_watch, askFirst, m_breakers);
     new FinalHealing(m_context, m_scenarios);
     connect(m_scenarios, &ScenarioBox::finished, this, &FaultsPage::showNow);
-    auto* layout = new QVBoxLayout(m_breakers);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(m_breakers, 4);
     layout->addWidget(new NodeFaultButtons(m_context.session, askFirst, m_breakers));
     layout->addWidget(m_scenarios);
     return m_breakers;

@@ -7,9 +7,9 @@
 #include "ui/flows/scenarios/script_dialog.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -32,9 +32,7 @@ ScenarioBox::ScenarioBox(const PageContext& context, const FaultWatch& watch, As
     auto* files = new QHBoxLayout;
     for (QPushButton* button : {m_record, m_discard, m_play, m_stop})
         files->addWidget(button);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(this, 4);
     layout->addLayout(files);
     layout->addWidget(m_status);
     connect(&m_runner, &scenario::Runner::changed, this, &ScenarioBox::showNow);

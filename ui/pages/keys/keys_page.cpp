@@ -12,12 +12,12 @@
 #include "ui/session/words.h"
 #include "ui/session/writes/key_writer.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/editor/key_editor.h"
 #include "ui/widgets/updates/update_words.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QLineEdit>
 #include <QMenu>
 #include <QShortcut>
@@ -135,8 +135,7 @@ void KeysPage::build()
     m_splitter->addWidget(m_editor);
     m_splitter->setStretchFactor(0, 1);
     m_splitter->setSizes({keyEditorWidth, keyEditorWidth});
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* layout = bareColumn(this);
     layout->addWidget(m_splitter);
     forwardFocus(this, m_search->field());
 }
@@ -144,9 +143,7 @@ void KeysPage::build()
 void KeysPage::buildTools()
 {
     m_tools = new QWidget(this);
-    auto* layout = new QHBoxLayout(m_tools);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QHBoxLayout* layout = bareRow(m_tools, 8);
     const auto add = [&](const QString& text, const char* name, QAction* action) {
         auto* button = new QPushButton(text, m_tools);
         button->setObjectName(QString::fromLatin1(name));

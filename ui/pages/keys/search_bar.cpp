@@ -2,10 +2,10 @@
 #include "ui/pages/keys/search_bar.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -37,9 +37,7 @@ SearchBar::SearchBar(QWidget* parent)
     addMode(Mode::Range, tr("Search keys by range"));
     addMode(Mode::Pattern, tr("Search keys by pattern"));
     addMode(Mode::Values, tr("Search in values"));
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QHBoxLayout* layout = bareRow(this, 8);
     layout->addWidget(m_modeButton);
     layout->addWidget(m_field, 1);
     layout->addWidget(m_before);

@@ -14,11 +14,11 @@
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QPushButton>
 
 namespace ringmaster {
@@ -75,9 +75,7 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     below->setSpacing(4);
     below->addWidget(m_score);
     below->addWidget(m_time);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(this, 0);
     layout->addWidget(m_view, 1);
     layout->addLayout(below);
     forwardFocus(this, m_view);
@@ -134,9 +132,7 @@ void LivePage::connectPicture()
 
 void LivePage::buildTools()
 {
-    auto* row = new QHBoxLayout(m_tools);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    QHBoxLayout* row = bareRow(m_tools, 8);
     m_traffic = makeButton({}, m_tools, "traffic");
     m_traffic->setMenu(m_acts.makeTrafficMenu(m_traffic));
     row->addWidget(m_traffic);
@@ -199,9 +195,7 @@ void LivePage::savePicture()
 
 void LivePage::buildFirstMinute()
 {
-    auto* column = new QVBoxLayout(m_firstMinute);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
+    bareColumn(m_firstMinute, 8);
     addButtonFor(m_acts.tourAction(), {}, m_firstMinute)->setProperty("kind", QStringLiteral("primary"));
     addButtonFor(m_acts.sampleAction(), {}, m_firstMinute);
     addButtonFor(m_acts.trafficAction(), {}, m_firstMinute);

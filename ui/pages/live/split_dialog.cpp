@@ -2,6 +2,7 @@
 #include "ui/pages/live/split_dialog.h"
 
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/scene/cluster_scene.h"
 
@@ -48,9 +49,7 @@ SplitDialog::SplitDialog(const QStringList& nodes, QWidget* parent)
         connect(box, &QCheckBox::toggled, this, follow);
     follow();
 
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(12);
+    QVBoxLayout* layout = dialogColumn(this, 12);
     layout->addWidget(
         makeLabel(tr("Which nodes are cut off from the others?"), QStringLiteral("strong"), this));
     layout->addLayout(grid);

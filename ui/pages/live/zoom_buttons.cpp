@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/zoom_buttons.h"
 
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/ring/ring_widget.h"
 
 #include <QAction>
-#include <QHBoxLayout>
 #include <QPushButton>
 
 namespace ringmaster {
@@ -13,9 +13,7 @@ namespace ringmaster {
 ZoomButtons::ZoomButtons(RingWidget& ring, QWidget* parent)
     : QWidget(parent)
 {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    bareRow(this, 4);
     QAction* in = addButton(QStringLiteral("zoomIn"), QStringLiteral("+"), tr("Zoom into the ring"),
                             QStringLiteral("+"));
     QAction* out = addButton(QStringLiteral("zoomOut"), QStringLiteral("−"), tr("Zoom out of the ring"),

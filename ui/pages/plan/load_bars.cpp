@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/load_bars.h"
 
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QLabel>
 #include <QPainter>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -28,9 +28,7 @@ LoadBars::LoadBars(const Theme& theme, QWidget* parent)
     , m_plot(new QWidget(this))
     , m_caption(makeParagraph({}, QStringLiteral("secondary"), this))
 {
-    auto* parts = new QVBoxLayout(this);
-    parts->setContentsMargins(0, 0, 0, 0);
-    parts->setSpacing(8);
+    QVBoxLayout* parts = bareColumn(this, 8);
     parts->addWidget(m_title);
     parts->addWidget(m_plot);
     parts->addWidget(m_caption);

@@ -12,12 +12,12 @@
 #include "ui/session/words.h"
 #include "ui/theme/details_link.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/inspector/scroll_body.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
@@ -333,9 +333,7 @@ void PlanPage::dismiss()
 
 void PlanPage::build()
 {
-    auto* columns = new QHBoxLayout(this);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(0);
+    QHBoxLayout* columns = bareRow(this, 0);
     m_middle = new ScrollBody(buildMiddle(), this);
     m_middle->setFocusPolicy(Qt::NoFocus); // it scrolls to the part that has the focus
     columns->addWidget(m_middle, 1);
@@ -386,9 +384,7 @@ QWidget* PlanPage::buildMiddle()
 QWidget* PlanPage::buildTools(QWidget* parent)
 {
     auto* tools = new QWidget(parent);
-    auto* row = new QHBoxLayout(tools);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
+    QHBoxLayout* row = bareRow(tools, 6);
     const auto addTool = [&](const char* name, const QString& text, const QString& tip) {
         auto* button = new QPushButton(text, tools);
         button->setObjectName(QString::fromLatin1(name));

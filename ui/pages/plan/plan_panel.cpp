@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/plan_panel.h"
 
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/scroll_body.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
@@ -44,9 +44,7 @@ PlanPanel::PlanPanel(const Theme& theme, QWidget* parent)
     setAttribute(Qt::WA_StyledBackground);
     for (QLabel* label : {m_heading, m_totals, m_estimate, m_note})
         label->setWordWrap(true);
-    auto* parts = new QVBoxLayout(this);
-    parts->setContentsMargins(0, 0, 0, 0);
-    parts->setSpacing(0);
+    QVBoxLayout* parts = bareColumn(this, 0);
     parts->addWidget(new ScrollBody(buildBody(), this), 1);
     m_foot = buildFoot();
     parts->addWidget(m_foot);
@@ -72,9 +70,7 @@ QWidget* PlanPanel::buildBody()
         return both;
     };
     m_details = new QWidget(this);
-    auto* details = new QVBoxLayout(m_details);
-    details->setContentsMargins(0, 0, 0, 0);
-    details->setSpacing(16);
+    QVBoxLayout* details = bareColumn(m_details, 16);
     details->addWidget(m_flows);
     details->addLayout(group(m_estimateHeading, m_estimate));
     auto* body = new QWidget(this);

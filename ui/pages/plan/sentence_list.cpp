@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/sentence_list.h"
 
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
@@ -21,9 +21,7 @@ SentenceList::SentenceList(const Theme& theme, const QString& heading, QWidget* 
     : QWidget(parent)
     , m_theme(theme)
 {
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(8);
+    QVBoxLayout* rows = bareColumn(this, 8);
     if (!heading.isEmpty())
         rows->addWidget(makeLabel(heading, QStringLiteral("section"), this));
     hide();

@@ -4,10 +4,10 @@
 #include "nodecore/client/member_calls.h"
 #include "ui/pages/plan/loss_chooser.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/ring/supposed_loss.h"
 
-#include <QBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
@@ -125,15 +125,12 @@ WhatIfPanel::WhatIfPanel(const Theme& theme, QWidget* parent)
         head->addWidget(time);
     }
     m_askNow->setChecked(true);
-    auto* parts = new QVBoxLayout(this);
-    parts->setContentsMargins(0, 0, 0, 0);
-    parts->setSpacing(6);
+    QVBoxLayout* parts = bareColumn(this, 6);
     parts->addLayout(head);
     parts->addWidget(m_chooser);
     parts->addWidget(m_smallest);
     parts->addWidget(m_details);
-    auto* details = new QVBoxLayout(m_details);
-    details->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* details = bareColumn(m_details);
     details->addWidget(m_copies);
     details->addWidget(m_settings);
     forwardFocus(this, m_chooser);

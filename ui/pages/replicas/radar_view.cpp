@@ -7,11 +7,11 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
 #include "ui/widgets/inspector/scroll_body.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QDateTime>
 #include <QHeaderView>
@@ -39,9 +39,7 @@ RadarView::RadarView(const PageContext& context, QWidget* parent)
     , m_tombstones(context.session, [this] { showTombstones(); })
     , m_states(context.session, [this] { showRadar(); })
 {
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(20);
+    QHBoxLayout* layout = bareRow(this, 20);
     layout->addWidget(buildList(), 1);
     layout->addWidget(new ScrollBody(buildRadar(), this), 3);
     forwardFocus(this, m_list);
@@ -66,8 +64,7 @@ QWidget* RadarView::buildList()
     m_showsTestKeys->hide();
     connect(m_showsTestKeys, &QCheckBox::toggled, this, &RadarView::showTombstones);
     m_listNote = makeParagraph({}, QStringLiteral("secondary"), part, "tombstonesNote");
-    auto* layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* layout = bareColumn(part);
     layout->addWidget(m_field);
     layout->addWidget(m_list, 1);
     layout->addWidget(m_showsTestKeys);
@@ -91,9 +88,7 @@ QWidget* RadarView::buildRadar()
     m_headline = makeParagraph({}, QStringLiteral("headline"), part, "radarHeadline");
     m_explanation = makeParagraph({}, QStringLiteral("secondary"), part, "radarExplanation");
     m_details = buildDetails(part);
-    auto* layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(part, 4);
     layout->addWidget(m_keyName);
     layout->addWidget(m_headline);
     layout->addWidget(m_explanation);
@@ -114,9 +109,7 @@ QWidget* RadarView::buildDetails(QWidget* parent)
     m_voters->setObjectName(QStringLiteral("voters"));
     m_voters->setAccessibleName(tr("The members that have to vote"));
     m_threats = makeParagraph({}, QStringLiteral("body"), part, "threats");
-    auto* layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(part, 4);
     const auto addSection = [&](const QString& title, QWidget* content) {
         layout->addSpacing(14);
         layout->addWidget(makeLabel(title, QStringLiteral("section"), part));

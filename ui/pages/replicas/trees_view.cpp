@@ -8,11 +8,11 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QMenu>
 #include <QPushButton>
 
@@ -124,9 +124,7 @@ TreesView::TreesView(const PageContext& context, QWidget* parent)
     m_keys->setObjectName(QStringLiteral("comparedKeys"));
     m_keys->allowSorting();
     m_keys->setAccessibleName(tr("The keys below the chosen branch"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(this, 4);
     layout->addLayout(buildHead());
     layout->addWidget(m_explanation);
     layout->addSpacing(8);

@@ -7,6 +7,7 @@
 #include "ui/session/failed_traces.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/sort_header.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/timeline/timeline_view.h"
@@ -14,7 +15,6 @@
 #include <QAction>
 #include <QButtonGroup>
 #include <QFileDialog>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QJsonDocument>
 #include <QLabel>
@@ -24,7 +24,6 @@
 #include <QScrollArea>
 #include <QSplitter>
 #include <QTableView>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -117,8 +116,7 @@ QWidget* RequestsPage::buildHead()
     fields->addWidget(m_pause);
     for (int at = 1; at < fields->count(); ++at)
         setTabOrder(fields->itemAt(at - 1)->widget(), fields->itemAt(at)->widget());
-    auto* layout = new QVBoxLayout(head);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* layout = bareColumn(head);
     layout->addWidget(m_subtitle);
     layout->addLayout(fields);
     return head;

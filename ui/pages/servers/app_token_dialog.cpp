@@ -6,9 +6,9 @@
 #include "ui/flows/servers/long_text.h"
 #include "ui/session/cluster_source.h"
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -37,10 +37,8 @@ AppTokenDialog::AppTokenDialog(ClusterSource& source, QWidget* parent)
     m_user->selectAll();
     auto* buttons = new DialogButtons(this);
     buttons->addMain(m_make);
-    auto* layout = new QVBoxLayout(this);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->setSizeConstraint(QLayout::SetFixedSize);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
     layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
     layout->addWidget(words);
     layout->addWidget(m_user);

@@ -5,9 +5,9 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QMenu>
 #include <QPushButton>
 
@@ -21,10 +21,8 @@ ServerTools::ServerTools(const PageContext& context, Page* page)
     : QWidget(page)
     , m_context(context)
     , m_page(page)
-    , m_row(new QHBoxLayout(this))
+    , m_row(bareRow(this, 8))
 {
-    m_row->setContentsMargins(0, 0, 0, 0);
-    m_row->setSpacing(8);
     const ClusterSource& source = context.session.source();
     if (!source.managesProcesses()) {
         addButton(tr("Restart all…"), "restartAllNodesButton", [this] { m_context.restartAll(); });

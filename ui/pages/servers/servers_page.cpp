@@ -13,11 +13,11 @@
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/nodes/node_list_model.h"
 
-#include <QBoxLayout>
 #include <QPushButton>
 
 #include <algorithm>
@@ -83,9 +83,7 @@ void ServersPage::buildLayout()
     inFrame->setContentsMargins(8, 4, 8, 4);
     inFrame->addWidget(m_table);
     auto* cards = new QWidget(this);
-    auto* side = new QVBoxLayout(cards);
-    side->setContentsMargins(0, 0, 0, 0);
-    side->setSpacing(12);
+    QVBoxLayout* side = bareColumn(cards, 12);
     side->addWidget(new ScheduleCard(m_context, this));
     side->addWidget(new ConnectCard(m_context, this), 1);
     auto* scrolled = new QWidget(this);

@@ -8,10 +8,10 @@
 #include "ui/pages/stories/script_text.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/draft_guard.h"
 
-#include <QBoxLayout>
 #include <QFile>
 #include <QFileInfo>
 #include <QPushButton>
@@ -71,9 +71,7 @@ ScriptEditor::ScriptEditor(const Theme& theme, QWidget* parent)
     head->addWidget(m_heading, 1);
     head->addWidget(m_state);
     head->addWidget(button);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(this, 4);
     layout->addLayout(head);
     layout->addWidget(m_text, 1);
     layout->addWidget(m_verdict);

@@ -13,12 +13,12 @@
 #include "ui/pages/stories/story_gallery.h"
 #include "ui/pages/stories/story_place.h"
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
 #include "ui/widgets/slides/slide_view.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QFileInfo>
 #include <QKeyEvent>
@@ -40,9 +40,7 @@ constexpr qsizetype mostOwnStories = 60;
 QWidget* makeToolRow(QWidget* parent)
 {
     auto* row = new QWidget(parent);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    bareRow(row, 8);
     return row;
 }
 
@@ -164,8 +162,7 @@ void StoriesPage::buildTools()
     m_tools = new QWidget(this);
     m_galleryTools = makeToolRow(m_tools);
     m_storyTools = makeToolRow(m_tools);
-    auto* rows = new QHBoxLayout(m_tools);
-    rows->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout* rows = bareRow(m_tools);
     rows->addWidget(m_galleryTools);
     rows->addWidget(m_storyTools);
     connect(addTool(m_galleryTools, tr("New story"), "newStory"), &QPushButton::clicked, m_newScript,

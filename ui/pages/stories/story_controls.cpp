@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/stories/story_controls.h"
 
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QPushButton>
@@ -26,9 +26,7 @@ StoryControls::StoryControls(QWidget* page)
     m_play->setProperty("kind", u"primary"_s);
     m_step->setText(tr("Step"));
     m_stop->setText(tr("Stop"));
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    QHBoxLayout* row = bareRow(this, 4);
     for (QPushButton* button : {m_play, m_step, m_stop})
         row->addWidget(button);
     row->addStretch(1);

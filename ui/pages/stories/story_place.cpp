@@ -4,9 +4,9 @@
 #include "nodecore/protocol/route.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/session/access/permissions.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QRadioButton>
 
@@ -25,9 +25,7 @@ StoryPlace::StoryPlace(Session& session, OpenCluster& open, const scenario::Scri
 {
     m_here->setObjectName(u"onOpenCluster"_s);
     m_elsewhere->setObjectName(u"onOwnCluster"_s);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    QHBoxLayout* row = bareRow(this, 8);
     row->addWidget(makeLabel(tr("RUNS ON"), u"section"_s, this));
     for (QRadioButton* button : {m_here, m_elsewhere}) {
         row->addWidget(button);

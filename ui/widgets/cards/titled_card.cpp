@@ -3,9 +3,9 @@
 
 #include "ui/theme/elided_label.h"
 #include "ui/theme/flow_layout.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QPushButton>
 #include <QScrollArea>
 
@@ -59,8 +59,7 @@ void fillWithScrolling(QWidget* page, QWidget* content)
     scroll->setWidgetResizable(true);
     scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto* layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* layout = bareColumn(page);
     layout->addWidget(scroll);
 }
 

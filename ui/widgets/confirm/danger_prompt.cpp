@@ -2,13 +2,12 @@
 #include "ui/widgets/confirm/danger_prompt.h"
 
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -37,9 +36,7 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
     // The Return key cancels, so that nobody destroys anything by accident, unless it follows the cluster's
     // name.
     buttons->pressOnReturn(cancel);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->addWidget(makeLabel(danger.question, QStringLiteral("strong"), this));
     layout->addWidget(consequence);
     if (danger.details != nullptr)

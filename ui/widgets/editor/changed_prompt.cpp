@@ -5,12 +5,12 @@
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/merge/merge_view.h"
 #include "ui/widgets/merge/merge_words.h"
 
-#include <QBoxLayout>
 #include <QPushButton>
 
 #include <algorithm>
@@ -52,9 +52,7 @@ ChangedPrompt::ChangedPrompt(const Versions& versions, const Theme& theme, QWidg
     auto* title = new ElidedLabel(u"headline"_s, this);
     title->setWhole(
         tr("%1 has changed since you opened it. This save has written nothing.").arg(versions.key));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(12);
+    QVBoxLayout* layout = dialogColumn(this, 12);
     layout->addWidget(title);
     layout->addWidget(m_merge, 1);
     layout->addLayout(makeFoot());

@@ -4,6 +4,7 @@
 #include "ui/theme/elided_label.h"
 #include "ui/theme/flow_layout.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/editor/key_editor.h"
 #include "ui/widgets/inspector/placement_table.h"
@@ -12,7 +13,6 @@
 #include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/value_editor.h"
 
-#include <QBoxLayout>
 #include <QGridLayout>
 #include <QLineEdit>
 
@@ -126,16 +126,12 @@ void EditControls::layOut()
     auto* links = new FlowLayout(4);
     for (QPushButton* link : {rename, duplicate, history, forms})
         links->addWidget(link);
-    auto* below = new QVBoxLayout(stored);
-    below->setContentsMargins(0, 0, 0, 0);
-    below->setSpacing(4);
+    QVBoxLayout* below = bareColumn(stored, 4);
     below->addWidget(copiesLabel);
     below->addWidget(copies);
     below->addLayout(links);
 
-    auto* layout = new QVBoxLayout(body);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = bareColumn(body, 8);
     layout->addLayout(editRow({title, name, ring}, title));
     layout->addWidget(kinds);
     layout->addWidget(value, 1);

@@ -4,13 +4,13 @@
 #include "nodecore/base/utf8.h"
 #include "ui/session/session.h"
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/tab_button.h"
 #include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/through_button.h"
 
-#include <QBoxLayout>
 #include <QFrame>
 #include <QScopedValueRollback>
 
@@ -36,9 +36,7 @@ FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* inspecto
     setAttribute(Qt::WA_StyledBackground);
     m_inspector->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_inspector->setMinimumHeight(leastInspectorHeight);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(this, 0);
     layout->addWidget(makeBar(theme));
     layout->addWidget(m_rule);
     layout->addWidget(m_inspector, 1);

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/message_area.h"
 
+#include "ui/theme/layouts.h"
+
 #include <QEvent>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
 MessageArea::MessageArea(QWidget* parent)
     : QScrollArea(parent)
-    , m_lines(new QVBoxLayout(new QWidget(this)))
+    , m_lines(bareColumn(new QWidget(this), 4))
 {
-    m_lines->setContentsMargins(0, 0, 0, 0);
-    m_lines->setSpacing(4);
     setWidget(m_lines->parentWidget());
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);

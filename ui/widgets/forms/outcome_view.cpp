@@ -3,11 +3,11 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/details_link.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/forms/quorum_text.h"
 
 #include <QLabel>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -20,9 +20,7 @@ OutcomeView::OutcomeView(QWidget* rows, QWidget* parent)
     , m_details(makeLabel({}, QStringLiteral("secondary"), this))
     , m_rows(rows)
 {
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(this, 4);
     layout->setAlignment(Qt::AlignTop);
     for (QLabel* label : {m_headline, m_reason, m_details}) {
         label->setWordWrap(true);

@@ -4,14 +4,13 @@
 #include "nodecore/client/client_ttl.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -20,9 +19,7 @@ namespace ringmaster {
 SiblingList::SiblingList(QWidget* parent)
     : QWidget(parent)
 {
-    m_layout = new QVBoxLayout(this);
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(2);
+    m_layout = bareColumn(this, 2);
     m_layout->setAlignment(Qt::AlignTop);
 }
 
@@ -123,8 +120,7 @@ void SiblingList::addWords(QWidget* frame, const SiblingRow& row) const
 void SiblingList::addLinks()
 {
     auto* links = new QWidget(this);
-    auto* layout = new QHBoxLayout(links);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout* layout = bareRow(links);
     QString words = counted(m_rows.size(), tr("sibling"), tr("siblings"));
     if (m_rows.size() > maxShown)
         words += tr(", of which %1 are shown").arg(maxShown);

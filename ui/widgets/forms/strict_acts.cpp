@@ -5,10 +5,10 @@
 #include "nodecore/base/decimal.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/writes/key_writer.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QCheckBox>
-#include <QHBoxLayout>
 #include <QLineEdit>
 
 namespace ringmaster {
@@ -42,9 +42,7 @@ StrictActs::StrictActs(CommandLink::Script command, QWidget* parent)
     m_startAnew->setToolTip(tr("Forgets the unconfirmed increment, which may have counted."));
     // The step is hidden while an increment waits for its repetition. The command would then count again.
     new PartCommand(tr("Increment"), std::move(command), m_step);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QHBoxLayout* layout = bareRow(this, 4);
     layout->addWidget(m_ifAbsent);
     layout->addStretch(1);
     layout->addWidget(m_increment);

@@ -5,6 +5,7 @@
 #include "nodecore/client/merging_value.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/inspector/ownership_bars.h"
@@ -13,7 +14,6 @@
 
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 namespace {
@@ -166,9 +166,7 @@ QWidget* InspectorPanel::makeAside()
     auto* link = new QHBoxLayout;
     link->setContentsMargins(14, 0, 14, 0);
     link->addWidget(m_back, 0, Qt::AlignLeft);
-    auto* layout = new QVBoxLayout(aside);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(aside, 0);
     layout->addLayout(link);
     layout->addWidget(m_node, 1);
     layout->addWidget(m_range, 1);

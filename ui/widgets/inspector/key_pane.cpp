@@ -4,6 +4,7 @@
 #include "ui/session/words.h"
 #include "ui/theme/details_link.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/scroll_body.h"
@@ -11,9 +12,7 @@
 #include "ui/widgets/values/value_view.h"
 
 #include <QDateTime>
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 namespace {
@@ -180,9 +179,7 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
 QWidget* KeyPane::buildBody()
 {
     auto* body = new QWidget(this);
-    auto* layout = new QVBoxLayout(body);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QVBoxLayout* layout = bareColumn(body, 4);
     auto* copies = new QHBoxLayout;
     copies->addWidget(makeLabel(tr("COPIES"), QStringLiteral("section"), body));
     copies->addWidget(m_position, 1);

@@ -5,6 +5,7 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/flow_layout.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/scroll_body.h"
 
@@ -12,7 +13,6 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 namespace {
@@ -78,8 +78,7 @@ NodePane::NodePane(QWidget* parent)
     layout->addSpacing(4);
     layout->addLayout(m_facts);
     layout->addStretch(1);
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* whole = bareColumn(this);
     whole->addWidget(new ScrollBody(body, this));
     connect(m_log, &QPushButton::clicked, this, [this] { Q_EMIT logAsked(m_name); });
 }

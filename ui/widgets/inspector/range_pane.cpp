@@ -2,13 +2,13 @@
 #include "ui/widgets/inspector/range_pane.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/scroll_body.h"
 
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -25,9 +25,7 @@ RangePane::RangePane(const Theme& theme, QWidget* parent)
     layout->addWidget(m_slots);
     layout->addSpacing(8);
     auto* body = new QWidget(this);
-    auto* lines = new QVBoxLayout(body);
-    lines->setContentsMargins(0, 0, 0, 0);
-    lines->setSpacing(4);
+    QVBoxLayout* lines = bareColumn(body, 4);
     lines->addWidget(makeLabel(tr("ITS KEYS LIVE ON"), QStringLiteral("section"), body));
     lines->addWidget(m_table);
     QPushButton* trees = makeLink(tr("Compare the replicas"), body, "openRangeTrees");

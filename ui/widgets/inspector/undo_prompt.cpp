@@ -10,6 +10,7 @@
 #include "ui/theme/details_link.h"
 #include "ui/theme/dialog_buttons.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
 #include "ui/widgets/clocks/clock_delegate.h"
@@ -19,7 +20,6 @@
 #include "ui/widgets/values/diff_view.h"
 #include "ui/widgets/values/excerpts.h"
 
-#include <QBoxLayout>
 #include <QDateTime>
 #include <QPushButton>
 
@@ -111,9 +111,7 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     head->addWidget(title, 1);
     head->addWidget(m_presentClocks);
     head->addWidget(m_details);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->addLayout(head);
     layout->addWidget(m_state);
     layout->addWidget(m_versions, 1);

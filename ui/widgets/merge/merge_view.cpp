@@ -2,6 +2,7 @@
 #include "ui/widgets/merge/merge_view.h"
 
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/tab_button.h"
 #include "ui/widgets/merge/merge_words.h"
@@ -9,7 +10,6 @@
 #include "ui/widgets/merge/text_merge.h"
 #include "ui/widgets/merge/whole_versions.h"
 
-#include <QBoxLayout>
 #include <QButtonGroup>
 #include <QShortcut>
 #include <QStackedWidget>
@@ -90,9 +90,7 @@ QPushButton* MergeView::makeUndoButton(const QString& text, QKeySequence::Standa
 void MergeView::layOut()
 {
     auto* parts = new QWidget(this);
-    auto* rows = new QVBoxLayout(parts);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(4);
+    QVBoxLayout* rows = bareColumn(parts, 4);
     rows->addWidget(m_table, 1);
     rows->addWidget(m_same, 0, Qt::AlignLeft);
     m_pages->addWidget(parts);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/merge/text_merge.h"
 
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/merge/merge_editor.h"
 #include "ui/widgets/values/find_bar.h"
 
-#include <QBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
@@ -65,8 +65,7 @@ void TextMerge::layOut()
     halves->addWidget(m_versions);
     halves->addWidget(merge);
     halves->setSizes({3000, 2000});
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* layout = bareColumn(this);
     layout->addWidget(halves);
 }
 

@@ -2,12 +2,12 @@
 #include "ui/widgets/merge/whole_versions.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/value_editor.h"
 #include "ui/widgets/values/value_view.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QScopedValueRollback>
@@ -57,8 +57,7 @@ WholeVersions::Column WholeVersions::addColumn(const Theme& theme)
     column.deleted->hide();
     column.take->setCheckable(true);
     column.take->setProperty("kind", u"choice"_s);
-    auto* lines = new QVBoxLayout(frame);
-    lines->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* lines = bareColumn(frame);
     lines->addWidget(column.value, 1);
     lines->addWidget(column.deleted, 1);
     lines->addWidget(column.take);

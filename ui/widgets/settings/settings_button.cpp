@@ -3,9 +3,9 @@
 
 #include "ui/theme/dialog_buttons.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QDialog>
 #include <QLabel>
 
@@ -33,10 +33,8 @@ void SettingsButton::openForm()
     form->setFixedWidth(formWidth);
     auto* buttons = new DialogButtons(dialog);
     buttons->addAccept(tr("Use these settings"), u"useSettings"_s);
-    auto* layout = new QVBoxLayout(dialog);
+    QVBoxLayout* layout = dialogColumn(dialog, 12);
     layout->setSizeConstraint(QLayout::SetFixedSize);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(12);
     layout->addWidget(makeLabel(dialog->windowTitle(), u"headline"_s, dialog));
     layout->addWidget(form);
     layout->addLayout(buttons);

@@ -2,9 +2,9 @@
 #include "ui/widgets/settings/settings_form.h"
 
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
@@ -109,9 +109,7 @@ SettingsForm::SettingsForm(NodeSettings settings, const OptionFilter& isOffered,
     auto* framed = new QVBoxLayout(panel);
     framed->setContentsMargins(0, 1, 1, 1);
     framed->addWidget(scrolled);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = bareColumn(this, 8);
     layout->addWidget(searched);
     layout->addWidget(panel);
     forwardFocus(this, searched);
@@ -140,9 +138,7 @@ QWidget* SettingsForm::makeRow(const OptionSpec& option)
         makeParagraph(namesValue ? u"%1: %2."_s.arg(option.argument, option.help) : option.help + u'.',
                       u"secondary"_s, row);
     help->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(12);
+    QHBoxLayout* layout = bareRow(row, 12);
     layout->addLayout(left);
     layout->addWidget(help, 1);
     return row;

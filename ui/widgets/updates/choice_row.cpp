@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/updates/choice_row.h"
 
-#include <QBoxLayout>
+#include "ui/theme/layouts.h"
+
 #include <QPushButton>
 
 namespace ringmaster {
@@ -9,9 +10,7 @@ namespace ringmaster {
 ChoiceRow::ChoiceRow(const QStringList& texts, QWidget* parent)
     : QWidget(parent)
 {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    QHBoxLayout* row = bareRow(this, 4);
     for (const QString& text : texts) {
         auto* button = new QPushButton(text, this);
         button->setProperty("kind", QStringLiteral("choice"));

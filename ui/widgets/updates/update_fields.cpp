@@ -2,9 +2,9 @@
 #include "ui/widgets/updates/update_fields.h"
 
 #include "nodecore/engine/version/kinds.h"
+#include "ui/theme/layouts.h"
 #include "ui/widgets/updates/update_words.h"
 
-#include <QBoxLayout>
 #include <QLineEdit>
 
 #include <limits>
@@ -43,9 +43,7 @@ UpdateFields::UpdateFields(const QString& prefix, QWidget* parent)
 {
     m_name->setObjectName(prefix + u"ItemName"_s);
     m_value->setObjectName(prefix + u"ItemValue"_s);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    QHBoxLayout* row = bareRow(this, 8);
     for (QLineEdit* field : {m_name, m_value}) {
         field->setProperty("data", u"true"_s);
         field->setMaxLength(std::numeric_limits<int>::max()); // a paste must not be cut

@@ -3,6 +3,7 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/values/find_bar.h"
 #include "ui/widgets/values/json_highlighter.h"
@@ -11,7 +12,6 @@
 #include "ui/widgets/values/value_view.h"
 
 #include <QActionGroup>
-#include <QBoxLayout>
 #include <QFileDialog>
 #include <QKeyEvent>
 #include <QLabel>
@@ -69,9 +69,7 @@ void ValueEditor::layOut()
     head->addSpacing(4);
     head->addWidget(m_remark, 1);
     head->addWidget(m_menu);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(2);
+    QVBoxLayout* layout = bareColumn(this, 2);
     layout->addLayout(head);
     layout->addWidget(m_text, 1);
     layout->addWidget(m_picture, 1);

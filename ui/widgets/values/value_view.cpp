@@ -4,6 +4,7 @@
 #include "nodecore/base/utf8.h"
 #include "nodecore/io/files/durable_file.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/values/editable_text.h"
 #include "ui/widgets/values/fold_text.h"
@@ -13,12 +14,10 @@
 #include <QClipboard>
 #include <QFileDialog>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QMimeData>
 #include <QPushButton>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
@@ -56,9 +55,7 @@ void ValueView::build()
     auto* head = new QHBoxLayout;
     head->addWidget(m_caption, 1);
     head->addWidget(m_menu);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(this, 0);
     layout->addLayout(head);
     layout->addWidget(m_forms, 1);
 }

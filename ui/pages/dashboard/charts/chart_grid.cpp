@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/charts/chart_grid.h"
 
+#include "ui/theme/layouts.h"
+
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -28,9 +29,7 @@ ChartGrid::ChartGrid(const Theme& theme, QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Charts"));
     auto* charts = new QWidget(this);
-    auto* layout = new QVBoxLayout(charts);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(12);
+    QVBoxLayout* layout = bareColumn(charts, 12);
     layout->addLayout(m_grid, 1);
     for (const ChartSpec& spec : chartSpecs()) {
         const int place = static_cast<int>(m_cards.size());

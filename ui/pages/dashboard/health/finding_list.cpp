@@ -2,11 +2,11 @@
 #include "ui/pages/dashboard/health/finding_list.h"
 
 #include "ui/pages/dashboard/health/finding_row.h"
+#include "ui/theme/layouts.h"
 
 #include <QEvent>
 #include <QScopedValueRollback>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -17,9 +17,7 @@ FindingList::FindingList(const Theme& theme, QWidget* parent)
     , m_theme(theme)
 {
     auto* rows = new QWidget(this);
-    m_layout = new QVBoxLayout(rows);
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(0);
+    m_layout = bareColumn(rows, 0);
     m_layout->addStretch(1);
     setWidget(rows);
     setWidgetResizable(true);

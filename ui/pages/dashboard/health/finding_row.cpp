@@ -3,9 +3,9 @@
 
 #include "ui/pages/dashboard/health/health_sign.h"
 #include "ui/session/access/permissions.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -65,9 +65,7 @@ FindingRow::FindingRow(const Theme& theme, QWidget* parent)
     content->addLayout(stacked(m_title, m_text), 1);
     content->addLayout(times);
     content->addLayout(acts);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(this, 0);
     layout->addWidget(m_rule);
     layout->addLayout(content);
 }

@@ -12,10 +12,10 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
-#include <QBoxLayout>
 #include <QButtonGroup>
 #include <QCoreApplication>
 #include <QPushButton>
@@ -177,9 +177,7 @@ QWidget* HealthOverview::buildCard()
     auto* footer = new QHBoxLayout;
     footer->setContentsMargins(17, 10, 16, 10);
     footer->addWidget(m_footer);
-    auto* layout = new QVBoxLayout(card);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout* layout = bareColumn(card, 0);
     layout->addWidget(m_list);
     layout->addWidget(m_rule);
     layout->addLayout(footer);

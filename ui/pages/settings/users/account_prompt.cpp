@@ -4,6 +4,7 @@
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>
@@ -39,9 +40,7 @@ AccountPrompt::AccountPrompt(const QString& title, QWidget* parent)
     setWindowTitle(title);
     setMinimumWidth(540);
     m_problem->setObjectName(QStringLiteral("accountProblem"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->addWidget(makeLabel(title, QStringLiteral("strong"), this));
     layout->addWidget(m_fields);
     layout->addLayout(m_notes);

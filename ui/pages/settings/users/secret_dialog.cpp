@@ -2,9 +2,9 @@
 #include "ui/pages/settings/users/secret_dialog.h"
 
 #include "ui/theme/dialog_buttons.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QBoxLayout>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
@@ -31,9 +31,7 @@ SecretDialog::SecretDialog(const ClientToken& token, QWidget* parent)
     QPushButton* copy = makeButton(tr("Copy"), this, "copyToken");
     auto* buttons = new DialogButtons(this, tr("Close"));
     buttons->addMain(copy);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
+    QVBoxLayout* layout = dialogColumn(this, 8);
     layout->addWidget(makeLabel(windowTitle(), QStringLiteral("strong"), this));
     layout->addWidget(secret);
     layout->addWidget(words);

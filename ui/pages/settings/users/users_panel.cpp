@@ -6,12 +6,12 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/cards/titled_card.h"
 #include "ui/widgets/command/command_link.h"
 
 #include <QAction>
-#include <QBoxLayout>
 #include <QLabel>
 #include <QShortcut>
 
@@ -56,9 +56,7 @@ UsersPanel::UsersPanel(const PageContext& context, QWidget* parent)
     right->addWidget(makeGrants(), 1);
     right->addWidget(makeSelf());
     right->addWidget(makeCertificates(), 1);
-    auto* columns = new QHBoxLayout(this);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(12);
+    QHBoxLayout* columns = bareRow(this, 12);
     columns->addLayout(left, 3);
     columns->addLayout(right, 2);
     forwardFocus(this, m_users);
