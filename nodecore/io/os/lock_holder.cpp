@@ -2,6 +2,7 @@
 #include "nodecore/io/os/lock_holder.h"
 
 #include <QFile>
+#include <QFileInfo>
 
 #include <filesystem>
 #include <vector>
@@ -57,6 +58,13 @@ std::optional<ProcessIdentity> lockHolderOf(const QString& file)
         }
     }
     return std::nullopt;
+}
+
+bool isLockedByOtherProgram(const QString& file, const QString& program)
+{
+    const std::optional<ProcessIdentity> holder = lockHolderOf(file);
+    return holder && QFileInfo(QStringLiteral("/proc/%1/exe").arg(holder->pid)).canonicalFilePath() !=
+                         QFileInfo(program).canonicalFilePath();
 }
 
 } // namespace ringmaster

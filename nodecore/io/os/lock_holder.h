@@ -10,5 +10,7 @@ namespace ringmaster {
 // The process that holds an exclusive flock() on the file. nullopt if there is none, or if it belongs to
 // another user or container.
 std::optional<ProcessIdentity> lockHolderOf(const QString& file);
+// True if a process holds that lock and runs another file than `program`, or an earlier one at that path.
+bool isLockedByOtherProgram(const QString& file, const QString& program);
 
 } // namespace ringmaster

@@ -46,9 +46,7 @@ Result<void> checkBesideRunningNodes(const QString& program, const QString& node
     for (const QFileInfo& other :
          QFileInfo(nodeFolder).dir().entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         const StorePaths store(dataFolderIn(other.filePath()));
-        const std::optional<ProcessIdentity> holder = lockHolderOf(store.lock);
-        if (!holder || QFileInfo(u"/proc/%1/exe"_s.arg(holder->pid)).canonicalFilePath() ==
-                           QFileInfo(program).canonicalFilePath())
+        if (!isLockedByOtherProgram(store.lock, program))
             continue;
         if (const Result<void> fits = checkRollingUpgrade(store.database); !fits)
             return fits;
