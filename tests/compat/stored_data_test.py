@@ -334,6 +334,8 @@ class OtherFilesTest(StoredTest):
             with open(shutil.copytree(local / "n1/data", local / "other/data") / "ringmaster.lock", "a") as lock:
                 fcntl.flock(lock, fcntl.LOCK_EX)
                 done = sandbox.run("ringctl", "cluster", "start", "--dir", "local", "--detach")
+                other = sandbox.run("ringctl", "cluster", "start", "n1", "--dir", "local", "--program", "/bin/false")
+            self.assertNotIn("rolling upgrade", other.stderr)
             self.assertNotEqual(done.returncode, 0)
             self.assertIn("or stop all nodes", done.stdout + done.stderr)
             self.assertEqual((local / "n1/data/ringmaster.db").read_bytes(), before)

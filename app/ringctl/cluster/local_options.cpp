@@ -53,6 +53,8 @@ Result<std::unique_ptr<LocalCluster>> openExisting(const Invocation& in)
         return std::unexpected(folder.error());
     LocalClusterSpec spec;
     spec.folder = *folder;
+    if (in.isSet(u"program"_s))
+        spec.program = in.value(u"program"_s);
     const auto there = ClusterFile::read(spec.folder);
     if (!there)
         return std::unexpected(there.error());

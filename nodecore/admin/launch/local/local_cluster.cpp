@@ -419,6 +419,8 @@ void LocalCluster::Impl::followOthers()
 
 Result<NodeProcess*> LocalCluster::Impl::addNode(const QStringList& arguments)
 {
+    if (const Result<void> fits = checkBesideRunningNodes(program, spec.folder); !fits)
+        return std::unexpected(fits.error());
     rereadFile();
     auto added = additionalNode(file, nextNumber());
     if (!added)

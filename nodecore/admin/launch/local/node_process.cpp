@@ -13,8 +13,6 @@
 #include "nodecore/io/os/lock_holder.h"
 #include "nodecore/io/os/process_watch.h"
 #include "nodecore/io/sqlite/folder/store_lock.h"
-#include "nodecore/io/sqlite/opening.h"
-#include "nodecore/io/sqlite/upgrade/store_upgrade.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -35,23 +33,6 @@ constexpr std::chrono::milliseconds signalDelay{500};
 QString killedWords(const QString& node)
 {
     return u"%1 was killed. Everything that it had acknowledged is on its disk: start it again."_s.arg(node);
-}
-
-// This release's ringnode would upgrade its store, and could not serve beside the running nodes of a cluster
-// that is too old. Nodes that it has just started still have their old stores too, and do not count.
-Result<void> checkBesideRunningNodes(const QString& program, const QString& nodeFolder)
-{
-    if (program != findNodeProgram({}))
-        return {};
-    for (const QFileInfo& other :
-         QFileInfo(nodeFolder).dir().entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        const StorePaths store(dataFolderIn(other.filePath()));
-        if (!isLockedByOtherProgram(store.lock, program))
-            continue;
-        if (const Result<void> fits = checkRollingUpgrade(store.database); !fits)
-            return fits;
-    }
-    return {};
 }
 
 } // namespace
@@ -207,8 +188,8 @@ void NodeProcess::launch(const QStringList& onceArguments)
     // Check the ports first: another cluster's node with the same name could answer /health there.
     if (const QString inUse = portProblem(m_spec); !inUse.isEmpty())
         return fail(inUse, NodeObstacle::PortInUse);
-    if (const Result<void> fits = checkBesideRunningNodes(m_program, m_spec.folder); !fits)
-        return fail(u"%1 was not started. %2"_s.arg(m_spec.name, fits.error().message));
+    if (const Result<void> fits = checkBesideRunningNodes(m_program, QFileInfo(m_spec.folder).path()); !fits)
+        return fail(fits.error().message);
     rotateLog(logFile());
     Subprocess process;
     process.setProgram(m_program);

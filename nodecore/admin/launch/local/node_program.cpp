@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/local/node_program.h"
 
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/io/os/lock_holder.h"
 #include "nodecore/io/os/own_programs.h"
+#include "nodecore/io/sqlite/opening.h"
+#include "nodecore/io/sqlite/upgrade/store_upgrade.h"
 
 #include <QDir>
 #include <QStandardPaths>
@@ -20,6 +24,21 @@ QString findNodeProgram(const QString& given)
         return beside;
     const QString found = QStandardPaths::findExecutable(u"ringnode"_s);
     return found.isEmpty() ? u"ringnode"_s : found;
+}
+
+// Nodes that the program has just started still have their old stores too, and do not count.
+Result<void> checkBesideRunningNodes(const QString& program, const QString& clusterFolder)
+{
+    if (program != findNodeProgram({}))
+        return {};
+    for (const QFileInfo& other : QDir(clusterFolder).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        const StorePaths store(dataFolderIn(other.filePath()));
+        if (!isLockedByOtherProgram(store.lock, program))
+            continue;
+        if (const Result<void> fits = checkRollingUpgrade(store.database); !fits)
+            return fits;
+    }
+    return {};
 }
 
 } // namespace ringmaster
