@@ -126,6 +126,9 @@ PutResponse Register::response(const Clocks& clocks) const
 
 bool Register::meetsConditionsOf(const PutRequest& write) const
 {
+    // Only expire() ends a TTL. The Expirer may have heard a single clock, if the other disks are full.
+    if (write.isExpiry && m_value)
+        return false;
     if (write.precondition == (m_value ? Precondition::Absent : Precondition::Present))
         return false;
     if (write.precondition != Precondition::Unchanged && write.context.isEmpty() && write.replaces.empty())
