@@ -314,6 +314,31 @@ private Q_SLOTS:
         }
     }
 
+    // The leader's pass over its due keys must come before the voter has finished its vote.
+    void oneWrongClockEndsNoLeaseThatFullDisksLack_data()
+    {
+        QTest::addColumn<int>("downForMs");
+        for (const int ms : {1000, 1300, 1600})
+            QTest::addRow("%d", ms) << ms;
+    }
+    void oneWrongClockEndsNoLeaseThatFullDisksLack()
+    {
+        QFETCH(int, downForMs);
+        StrictCluster cluster;
+        const int leader = cluster.primaryOf("s/lock", 0);
+        const int voter = cluster.primaryOf("s/lock", 1);
+        cluster.fill(cluster.primaryOf("s/lock", 2));
+        QVERIFY(cluster.write(leader, leaseOn("s/lock", "ann", 1h)));
+        cluster.crash(voter);
+        cluster.fill(voter);
+        cluster.runFor(std::chrono::milliseconds(downForMs));
+        cluster.clock(leader).jump(2h);
+        cluster.start(voter);
+        QCOMPARE(cluster.store(voter).totals().objects, 0);
+        cluster.runFor(5s);
+        QCOMPARE(cluster.values(leader, "s/lock"), QByteArrayList{"ann"});
+    }
+
     void aCounterKeepsItsExpiryAndTypeUnderAWrongClock()
     {
         StrictCluster cluster;
