@@ -5,7 +5,7 @@
 // A row goes when all of its object's values are due on this node (ExpiryIndex), and have also expired by
 // their own times. A wrong wall clock ends nothing early: a jump forward does not count, and no TTL ends
 // before the node has run that long, because the clock may have been ahead at its start. Any later write of
-// the key brings the row back.
+// the key brings the row back. So does the scrubber, if the clock has been set back to before the expiry.
 #pragma once
 
 #include "nodecore/engine/index/index_ports.h"

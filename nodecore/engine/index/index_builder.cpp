@@ -164,8 +164,12 @@ void IndexBuilder::inspect(const ObjectRecord& record)
     // The repair of a damaged object writes its row.
     if (!startsWithAny(record.key.bytes(), complete()) || m_ports.replica.integrity().find(record.key))
         return;
+    bool mayHaveExpired = false; // before the clock was set back
     if (SiblingSet::hasExpiry(record.bytes)) {
         SiblingSet set = SiblingSet::decode(record.key, record.bytes).value_or(SiblingSet());
+        mayHaveExpired = std::ranges::all_of(set.effectiveSiblings(), [](const Sibling& version) {
+            return version.tombstone || expiryOf(version).has_value();
+        });
         set.hideExpired(m_ports.clock.wallNow());
         if (!set.hasValue()) // see ExpiredNames
             return;
@@ -174,14 +178,15 @@ void IndexBuilder::inspect(const ObjectRecord& record)
     m_ports.store.addRow(batch, record);
     if (batch.side.empty() || !IndexedStore::lacksRow(m_ports.store, record.key, *batch.side.front().bytes))
         return;
-    m_ports.store.write(std::move(batch), [this, key = record.key](const Result<void>& stored) {
+    const QString text =
+        u"the index lacked the key \"{key}\", and has it again. "_s +
+        (mayHaveExpired ? u"Unless this node's clock was set back after the key had expired, check its disk"_s
+                        : u"Check this node's disk"_s);
+    m_ports.store.write(std::move(batch), [this, key = record.key, text](const Result<void>& stored) {
         if (!stored)
             return; // the next pass finds it again
         ++m_mendedRows;
-        m_ports.log.write({Severity::Warning,
-                           "index-row-mended",
-                           u"the index lacked the key \"{key}\", and has it again. Check this node's disk"_s,
-                           {{"key", loggedKey(key.bytes())}}});
+        m_ports.log.write({Severity::Warning, "index-row-mended", text, {{"key", loggedKey(key.bytes())}}});
     });
 }
 
