@@ -12,6 +12,18 @@ using namespace Qt::StringLiterals;
 
 using namespace std::chrono_literals;
 
+namespace {
+
+// The scrubber then brings back rows that ExpiredNames has removed.
+bool mayUndoExpiry(const Scenario& scenario, int node)
+{
+    return scenario.own.ttl > 0 && std::ranges::any_of(scenario.faults, [node](const Fault& fault) {
+               return fault.kind == FaultKind::ClockJump && fault.node == node && fault.jump < 0ms;
+           });
+}
+
+} // namespace
+
 RangeClients::RangeClients(VirtualCluster& cluster, const Scenario& scenario, Trace& trace, PageJudge judge)
     : m_cluster(cluster)
     , m_scenario(scenario)
@@ -137,7 +149,8 @@ void RangeClients::send(const PageCall& call, RangeCallback done)
 {
     Node& node = m_cluster.node(call.node);
     // The scrubber would hide a row that the engine has failed to write.
-    if (node.indexing().mendedIndexRows() > 0 && !m_scenario.has(FaultKind::RotDisk))
+    if (node.indexing().mendedIndexRows() > 0 && !m_scenario.has(FaultKind::RotDisk) &&
+        !mayUndoExpiry(m_scenario, call.node))
         object(3, nodeName(call.node) + u" has lost a row of its index on a sound disk"_s);
     m_unanswered[++m_calls] = {call.node, m_cluster.startedAt(call.node)};
     node.requests().range(call.request, [this, call, number = m_calls, since = m_cluster.queue().eventsRun(),
