@@ -189,6 +189,21 @@ private Q_SLOTS:
         QCOMPARE(cluster.keysOf(), {"k"});
     }
 
+    void anExpiredKeyReturnsToTheIndexAfterTheClockIsSetBack()
+    {
+        IndexedCluster cluster(3);
+        cluster.crash(2);
+        QVERIFY(cluster.overwrite("k", "v", 3s));
+        cluster.runFor(10s);
+        QCOMPARE(cluster.rows(0), 0);
+        cluster.clock(0).jump(-1h);
+        cluster.node(0).repair().scrubNow();
+        cluster.touched(0);
+        cluster.runFor(30s);
+        QCOMPARE(cluster.rows(0), 1);
+        QCOMPARE(cluster.log().filter(u"Unless this node's clock was set back").size(), 1);
+    }
+
     void aPageIsBoundedInBytes()
     {
         IndexedCluster cluster(3);
