@@ -104,6 +104,8 @@ void HistoryChecker::checkDots(const Operation& answer)
 // Rule 13. A placement, which has no quorum, shows what is stored.
 void HistoryChecker::checkExpiry(const Operation& answer)
 {
+    // An expired overwrite, or its tombstone, is among the siblings that it hides.
+    const bool hidesAll = answer.answer.size() > 1 && std::ranges::all_of(answer.answer, &Seen::isHidden);
     for (const Seen& seen : answer.answer) {
         const std::optional<OpId> id =
             seen.tombstone ? std::nullopt : m_history.writerOf(answer.key, seen.value);
@@ -111,7 +113,9 @@ void HistoryChecker::checkExpiry(const Operation& answer)
             continue;
         const Operation& write = m_history.at(*id);
         const bool isJudged = write.ttl == Duration{0} || !m_promises.clocksDiffer;
-        if (isJudged && seen.isHidden && !mayBeDue(write, answer.ended.time))
+        const bool mayHaveLost =
+            hidesAll && m_visibility.mayHaveLostToExpired(write, answer, m_byKey.at(answer.key));
+        if (isJudged && seen.isHidden && !mayBeDue(write, answer.ended.time) && !mayHaveLost)
             object(13, answer, QStringLiteral("hidden, although it has not expired: ") + describe(write));
         if (isJudged && !seen.isHidden && hasExpiredBefore(write, answer) && answer.quorum > 0)
             object(13, answer, QStringLiteral("shown, although it has expired: ") + describe(write));

@@ -19,6 +19,7 @@
 //      coordinator knew of no write that breaks the condition.
 //  13. Only values with a TTL expire. With correct clocks an answer hides exactly those whose TTL is over.
 //      Rules 1, 4 and 8 hold for such a value until its TTL is over, and by rule 3 it leaves the disks then.
+//      If the last overwrite has expired, an answer hides the earlier ones beside it too.
 //  14. A reader of a change log gets every committed change in order, or is told of a gap that has a cause.
 //  15. Only an outdated store is set aside, and a loss is reported only if W disks were harmed.
 //  16. A strict key is linearizable, its versions rise, and it never has siblings (linearizability.h).

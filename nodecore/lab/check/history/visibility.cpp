@@ -70,19 +70,34 @@ bool Visibility::mayHaveExpired(const Operation& write, const Operation& answer,
            (mayBeDue(write, answer.ended.time) || m_promises.allClocksJump || mayBeHidden);
 }
 
+bool Visibility::mayHaveLostToExpired(const Operation& write, const Operation& answer,
+                                      const Operations& ofKey) const
+{
+    const auto mayBeLater = [&](const Operation& other) {
+        const bool endedBefore = other.answered() && other.ended.step < write.began.step;
+        return !m_causality.behind(write.id).surely.contains(other.id) &&
+               (!endedBefore || m_promises.clocksDiffer);
+    };
+    return write.replacesAll && write.mayBeThere() && write.began.step < answer.ended.step &&
+           std::ranges::any_of(ofKey, [&](const Operation* other) {
+               return other->id != write.id && other->replacesAll &&
+                      mayHaveExpired(*other, answer, m_promises.clocksDiffer) && mayBeLater(*other);
+           });
+}
+
 OpSet Visibility::supersededByDeletes(const Operation& answer, const Operations& ofKey) const
 {
-    // Other answers record what a wrong clock has hidden. A listing does not, and neither does the read
+    // Other answers record what was hidden. A listing does not, and neither does the read
     // before a write that needs an absent key, which replaces what was hidden.
     const auto neededAbsence = [&answer](const Operation* write) {
         return write->condition.kind == ConditionKind::Absent && write->mayBeThere() &&
                write->began.step < answer.ended.step;
     };
-    const bool mayBeHidden =
-        m_promises.clocksDiffer && (answer.kind == OpKind::List || std::ranges::any_of(ofKey, neededAbsence));
+    const bool isUnrecorded = answer.kind == OpKind::List || std::ranges::any_of(ofKey, neededAbsence);
     OpSet seen;
     for (const Operation* other : ofKey) {
-        if (mayHaveExpired(*other, answer, mayBeHidden)) {
+        if (mayHaveExpired(*other, answer, isUnrecorded && m_promises.clocksDiffer) ||
+            (isUnrecorded && mayHaveLostToExpired(*other, answer, ofKey))) {
             seen.insert(other->id);
             seen.insertAll(m_causality.behind(other->id).maybe);
         }

@@ -25,8 +25,11 @@ public:
     bool mustBeVisible(const Operation& write, const Operation& read) const;
     // The operations superseded by deletes that may have taken effect before the answer. A reaped delete
     // leaves no trace in the answer. A write that may have expired counts as deleted, with all that it had
-    // seen.
+    // seen. Where no answer records what was hidden, so do the overwrites that it hides.
     OpSet supersededByDeletes(const Operation& answer, const Operations& ofKey) const;
+    // True if the write is an overwrite, and one that may be later has a TTL that may be over. The last
+    // overwrite goes on hiding its siblings when it has expired.
+    bool mayHaveLostToExpired(const Operation& write, const Operation& answer, const Operations& ofKey) const;
 
 private:
     bool mustSurvive(const Operation& write) const;
