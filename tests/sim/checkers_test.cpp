@@ -5,6 +5,8 @@
 
 #include <QtTest>
 
+#include <functional>
+
 using namespace ringmaster::sim;
 
 namespace {
@@ -34,6 +36,7 @@ private Q_SLOTS:
     void anUnansweredReplacementIsOverOnceItIsRead();
     void aReplacementWithASecondDotWasNotOver();
     void anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen();
+    void onlyALaterOverwriteThatHasExpiredHidesAnother();
     void aSupersededValueMustNotReturn();
     void aDeletedValueMustNotReturn();
     void aSiblingThatNobodyWroteIsRefused();
@@ -183,6 +186,41 @@ void CheckersTest::anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen()
             QCOMPARE(rulesBroken(story).contains(1), !isSeen);
         }
     }
+}
+
+void CheckersTest::onlyALaterOverwriteThatHasExpiredHidesAnother()
+{
+    constexpr std::chrono::milliseconds due(1); // no time passes here, and clocks count milliseconds
+    const auto rulesAfter = [](const std::function<void(HistoryBuilder&)>& writes) {
+        HistoryBuilder story;
+        writes(story);
+        std::vector<Seen> hidden{value(1, 1, "a"), tombstone(2, 2)};
+        for (Seen& seen : hidden)
+            seen.isHidden = true;
+        story.finalRead(hidden);
+        story.list({}, true);
+        return rulesBroken(story);
+    };
+    QCOMPARE(rulesAfter([&](HistoryBuilder& story) {
+                 story.replaceAll(value(1, 1, "a"));
+                 story.replaceAll(value(2, 1, "later"), due);
+             }),
+             QList<int>());
+    const QList<int> both{13, 8};
+    QCOMPARE(rulesAfter([&](HistoryBuilder& story) {
+                 story.replaceAll(value(2, 1, "earlier"), due);
+                 story.replaceAll(value(1, 1, "a"));
+             }),
+             both);
+    QCOMPARE(rulesAfter([&](HistoryBuilder& story) {
+                 story.write("a", {}, {value(1, 1, "a")});
+                 story.replaceAll(value(2, 1, "beside no overwrite"), due);
+             }),
+             both);
+    QVERIFY(rulesAfter([](HistoryBuilder& story) {
+                story.replaceAll(value(1, 1, "a"));
+                story.replaceAll(value(2, 1, "not due"), std::chrono::hours(1));
+            }).contains(13));
 }
 
 void CheckersTest::aFallbackBesideTheOnlyPrimaryIsNoSecondCopy()

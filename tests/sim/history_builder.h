@@ -18,10 +18,11 @@ public:
         end(id, std::move(after), std::move(holders));
         return id;
     }
-    OpId replaceAll(const Seen& written)
+    OpId replaceAll(const Seen& written, Duration ttl = {})
     {
         Operation operation = writing(OpKind::Write, written.value, {});
         operation.replacesAll = true;
+        operation.ttl = ttl;
         const OpId id = m_history.begin(operation);
         end(id, {written}, {{0, false}, {1, false}});
         return id;
