@@ -49,6 +49,8 @@ private:
     void checkCopies(const Operation& write);
     void checkListing(const Operation& listing);
     void checkPage(const Operation& page, const std::set<QByteArray>& listed);
+    bool mayWinOver(const Operation& rival, const Operation& overwrite) const;
+    OpSet hiddenByDeletes(const Operations& ofKey, const OpSet& deleted) const;
     const Operation* proofOfKey(const Operation& listing, const Operations& ofKey) const;
 
     const History& m_history;
@@ -230,10 +232,41 @@ void HistoryChecker::checkListing(const Operation& listing)
     }
 }
 
+// True unless `overwrite` certainly has the later stamp. Correct wall clocks count milliseconds.
+bool HistoryChecker::mayWinOver(const Operation& rival, const Operation& overwrite) const
+{
+    if (rival.id == overwrite.id || m_causality.behind(overwrite.id).surely.contains(rival.id))
+        return false;
+    return !rival.answered() || m_promises.clocksDiffer ||
+           overwrite.began.time - rival.ended.time <= std::chrono::milliseconds(1);
+}
+
+// An overwrite that has lost to a concurrent one stays hidden when the winner is deleted or expires. Returns
+// those that an answer has shown and that may be hidden so, with all that they have replaced.
+OpSet HistoryChecker::hiddenByDeletes(const Operations& ofKey, const OpSet& deleted) const
+{
+    OpSet hidden;
+    for (const Operation* overwrite : ofKey) {
+        const auto hides = [&](const Operation* rival) {
+            return rival->replacesAll && deleted.contains(rival->id) && mayWinOver(*rival, *overwrite);
+        };
+        const auto shows = [&](const Operation* witness) {
+            return m_causality.shownBy(witness->id).surely.contains(overwrite->id);
+        };
+        if (overwrite->replacesAll && !deleted.contains(overwrite->id) && std::ranges::any_of(ofKey, hides) &&
+            std::ranges::any_of(ofKey, shows)) {
+            hidden.insert(overwrite->id);
+            hidden.insertAll(m_causality.behind(overwrite->id).maybe);
+        }
+    }
+    return hidden;
+}
+
 // Returns a write because of which the listing must have the key, or null.
 const Operation* HistoryChecker::proofOfKey(const Operation& listing, const Operations& ofKey) const
 {
-    const OpSet deleted = m_visibility.supersededByDeletes(listing, ofKey);
+    OpSet deleted = m_visibility.supersededByDeletes(listing, ofKey);
+    deleted.insertAll(hiddenByDeletes(ofKey, deleted));
     const auto proof = std::ranges::find_if(ofKey, [&](const Operation* write) {
         return write->kind == OpKind::Write && mustBeVisible(*write, listing) && !deleted.contains(write->id);
     });
