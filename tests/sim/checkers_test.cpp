@@ -37,6 +37,7 @@ private Q_SLOTS:
     void aReplacementWithASecondDotWasNotOver();
     void anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen();
     void onlyALaterOverwriteThatHasExpiredHidesAnother();
+    void theDeleteOfTheLastOverwriteUnlistsOnlyOverwrites();
     void aSupersededValueMustNotReturn();
     void aDeletedValueMustNotReturn();
     void aSiblingThatNobodyWroteIsRefused();
@@ -248,6 +249,25 @@ void CheckersTest::aFallbackMayHaveGivenItsOnlyCopyToTheLostDisk()
     story.finalRead({});
     QCOMPARE(rulesBroken(story, afterLossOf(0, then)), QList<int>());
     QCOMPARE(rulesBroken(story), QList<int>{1});
+}
+
+void CheckersTest::theDeleteOfTheLastOverwriteUnlistsOnlyOverwrites()
+{
+    const auto rulesAfter = [](bool keptOverwrites, bool deletedOverwrites) {
+        HistoryBuilder story;
+        const auto put = [&story](bool overwrites, const Seen& seen, std::optional<OpId> basedOn) {
+            return overwrites ? story.replaceAll(seen) : story.write(seen.value, basedOn, {seen});
+        };
+        const OpId first = story.write("a", {}, {value(1, 1, "a")});
+        put(keptOverwrites, value(1, 2, "kept"), first);
+        story.remove(put(deletedOverwrites, value(2, 1, "deleted"), {}), {tombstone(2, 2)});
+        story.finalRead({value(1, 2, "kept"), tombstone(2, 2)});
+        story.list({}, true);
+        return rulesBroken(story);
+    };
+    QCOMPARE(rulesAfter(true, true), QList<int>());
+    QCOMPARE(rulesAfter(true, false), QList<int>{8});
+    QCOMPARE(rulesAfter(false, true), QList<int>{8});
 }
 
 void CheckersTest::aSupersededValueMustNotReturn()
