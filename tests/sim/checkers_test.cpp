@@ -191,7 +191,7 @@ void CheckersTest::anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen()
 
 void CheckersTest::onlyALaterOverwriteThatHasExpiredHidesAnother()
 {
-    constexpr std::chrono::milliseconds due(1); // no time passes here, and clocks count milliseconds
+    constexpr std::chrono::milliseconds due(1); // clocks count milliseconds
     const auto rulesAfter = [](const std::function<void(HistoryBuilder&)>& writes) {
         HistoryBuilder story;
         writes(story);
@@ -210,6 +210,7 @@ void CheckersTest::onlyALaterOverwriteThatHasExpiredHidesAnother()
     const QList<int> both{13, 8};
     QCOMPARE(rulesAfter([&](HistoryBuilder& story) {
                  story.replaceAll(value(2, 1, "earlier"), due);
+                 story.now = story.now + 2 * due;
                  story.replaceAll(value(1, 1, "a"));
              }),
              both);

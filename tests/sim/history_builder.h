@@ -40,6 +40,7 @@ public:
         operation.replacesAll = replacesAll;
         const OpId id = m_history.begin(operation);
         Operation answer;
+        answer.ended.time = now;
         answer.outcome = outcome;
         m_history.end(id, std::move(answer));
         return id;
@@ -47,6 +48,7 @@ public:
     OpId read(std::vector<Seen> seen, bool isFinal = false, int client = 0, std::vector<Holder> answered = {})
     {
         Operation operation;
+        operation.began.time = now;
         operation.key = key;
         operation.isFinal = isFinal;
         operation.client = client;
@@ -58,11 +60,13 @@ public:
     OpId list(const std::vector<QByteArray>& keys, bool isFinal = false, std::optional<PageClaim> page = {})
     {
         Operation operation;
+        operation.began.time = now;
         operation.kind = OpKind::List;
         operation.isFinal = isFinal;
         operation.quorum = operation.primaries = quorum;
         const OpId id = m_history.begin(operation);
         Operation answer;
+        answer.ended.time = now;
         answer.outcome = Outcome::Acknowledged;
         answer.listed = keys;
         answer.page = std::move(page);
@@ -74,6 +78,7 @@ public:
     // R or W of the next requests; only primaries answer.
     int quorum = 2;
     QByteArray key = "k"; // of the next requests
+    MonoTime now = {};
 
     History& history() { return m_history; }
     int steps() const { return m_history.steps(); }
@@ -82,6 +87,7 @@ private:
     Operation writing(OpKind kind, const QByteArray& value, std::optional<OpId> basedOn)
     {
         Operation operation;
+        operation.began.time = now;
         operation.key = key;
         operation.kind = kind;
         operation.value = value;
@@ -95,6 +101,7 @@ private:
     void end(OpId id, std::vector<Seen> after, std::vector<Holder> holders)
     {
         Operation answer;
+        answer.ended.time = now;
         answer.outcome = Outcome::Acknowledged;
         answer.holders = std::move(holders);
         answer.got = m_history.at(id).sent;

@@ -49,7 +49,6 @@ private:
     void checkCopies(const Operation& write);
     void checkListing(const Operation& listing);
     void checkPage(const Operation& page, const std::set<QByteArray>& listed);
-    bool mayWinOver(const Operation& rival, const Operation& overwrite) const;
     OpSet hiddenByDeletes(const Operations& ofKey, const OpSet& deleted) const;
     const Operation* proofOfKey(const Operation& listing, const Operations& ofKey) const;
 
@@ -232,15 +231,6 @@ void HistoryChecker::checkListing(const Operation& listing)
     }
 }
 
-// True unless `overwrite` certainly has the later stamp. Correct wall clocks count milliseconds.
-bool HistoryChecker::mayWinOver(const Operation& rival, const Operation& overwrite) const
-{
-    if (rival.id == overwrite.id || m_causality.behind(overwrite.id).surely.contains(rival.id))
-        return false;
-    return !rival.answered() || m_promises.clocksDiffer ||
-           overwrite.began.time - rival.ended.time <= std::chrono::milliseconds(1);
-}
-
 // An overwrite that has lost to a concurrent one stays hidden when the winner is deleted or expires. Returns
 // those that an answer has shown and that may be hidden so, with all that they have replaced.
 OpSet HistoryChecker::hiddenByDeletes(const Operations& ofKey, const OpSet& deleted) const
@@ -248,7 +238,8 @@ OpSet HistoryChecker::hiddenByDeletes(const Operations& ofKey, const OpSet& dele
     OpSet hidden;
     for (const Operation* overwrite : ofKey) {
         const auto hides = [&](const Operation* rival) {
-            return rival->replacesAll && deleted.contains(rival->id) && mayWinOver(*rival, *overwrite);
+            return rival->replacesAll && deleted.contains(rival->id) &&
+                   m_visibility.mayWinOver(*rival, *overwrite);
         };
         const auto shows = [&](const Operation* witness) {
             return m_causality.shownBy(witness->id).surely.contains(overwrite->id);

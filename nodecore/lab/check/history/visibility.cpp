@@ -70,18 +70,22 @@ bool Visibility::mayHaveExpired(const Operation& write, const Operation& answer,
            (mayBeDue(write, answer.ended.time) || m_promises.allClocksJump || mayBeHidden);
 }
 
+// Correct wall clocks count milliseconds.
+bool Visibility::mayWinOver(const Operation& rival, const Operation& overwrite) const
+{
+    if (rival.id == overwrite.id || m_causality.behind(overwrite.id).surely.contains(rival.id))
+        return false;
+    return !rival.answered() || m_promises.clocksDiffer ||
+           overwrite.began.time - rival.ended.time <= std::chrono::milliseconds(1);
+}
+
 bool Visibility::mayHaveLostToExpired(const Operation& write, const Operation& answer,
                                       const Operations& ofKey) const
 {
-    const auto mayBeLater = [&](const Operation& other) {
-        const bool endedBefore = other.answered() && other.ended.step < write.began.step;
-        return !m_causality.behind(write.id).surely.contains(other.id) &&
-               (!endedBefore || m_promises.clocksDiffer);
-    };
     return write.replacesAll && write.mayBeThere() && write.began.step < answer.ended.step &&
            std::ranges::any_of(ofKey, [&](const Operation* other) {
-               return other->id != write.id && other->replacesAll &&
-                      mayHaveExpired(*other, answer, m_promises.clocksDiffer) && mayBeLater(*other);
+               return other->replacesAll && mayHaveExpired(*other, answer, m_promises.clocksDiffer) &&
+                      mayWinOver(*other, write);
            });
 }
 

@@ -27,6 +27,8 @@ public:
     // leaves no trace in the answer. A write that may have expired counts as deleted, with all that it had
     // seen. Where no answer records what was hidden, so do the overwrites that it hides.
     OpSet supersededByDeletes(const Operation& answer, const Operations& ofKey) const;
+    // True unless `overwrite` certainly has a later stamp than `rival`.
+    bool mayWinOver(const Operation& rival, const Operation& overwrite) const;
     // True if the write is an overwrite, and one that may be later has a TTL that may be over. The last
     // overwrite goes on hiding its siblings when it has expired.
     bool mayHaveLostToExpired(const Operation& write, const Operation& answer, const Operations& ofKey) const;
