@@ -121,17 +121,25 @@ private Q_SLOTS:
     {
         ChaosCluster cluster(3);
         QVERIFY(cluster.start());
-        QTRY_VERIFY(seesAll(cluster));
-        takeAway(cluster, 2, true);
         Asker asker(cluster.url(0));
         const QByteArray big(1000 * 1000, 'x');
         const auto queued = [&] {
             const QJsonObject stats = cluster.json(0, u"/api/v1/stats"_s);
             return stats.value("peers"_L1).toObject().value("queued_bytes"_L1).toInt();
         };
-        for (int i = 0; i < 12 && queued() == 0; ++i)
-            QVERIFY(asker.put(QByteArray::number(i), big).result);
-        QVERIFY(queued() > 0);
+        const auto isReached = [&] { return cluster.member(u"n3"_s, 0).value("reachable"_L1).toBool(); };
+        // Nothing is sent to a peer that counts as down, which may happen before the kernel's buffers are
+        // full.
+        int writes = 0;
+        while (queued() == 0) {
+            QVERIFY(++writes < 200);
+            if (writes == 1 || !isReached()) {
+                ::kill(static_cast<pid_t>(cluster.node(2)->pid()), SIGCONT);
+                QTRY_VERIFY(seesAll(cluster) && isReached());
+                takeAway(cluster, 2, true);
+            }
+            QVERIFY(asker.put(QByteArray::number(writes), big).result);
+        }
     }
 };
 
