@@ -2,6 +2,9 @@
 # a test of real processes mostly waits. The tests that compute take turns, so that they never fill all places.
 # The entries are as in labels.cmake.
 
+# One request of these keeps a node busy for so long that, with a small share of a core, the node would take it for a hang.
+set(solitary_tests usage_largest_copy)
+
 # A cluster under load keeps two cores busy by itself.
 set(loading_tests cluster_chaos cluster_kill_cycles cluster_ring_change_under_load)
 
@@ -22,7 +25,9 @@ set_property(GLOBAL PROPERTY RINGMASTER_LAST_TURN 0)
 # ringmaster_schedule(TEST LABEL...): ctest starts the highest COST first, so that no long test runs alone at the end.
 function(ringmaster_schedule test)
     string(REGEX REPLACE "_test$" "" name ${test})
-    if(name IN_LIST loading_tests)
+    if(name IN_LIST solitary_tests)
+        set_tests_properties(${test} PROPERTIES COST 5000 RUN_SERIAL TRUE)
+    elseif(name IN_LIST loading_tests)
         # Each inherits the places of the one before. Later in a run, three places are never free at once.
         set_tests_properties(${test} PROPERTIES COST 4000 PROCESSORS 3 RESOURCE_LOCK load)
     elseif("long" IN_LIST ARGN OR name IN_LIST lengthy_tests)
