@@ -4,7 +4,7 @@
 // Programs also copy this file, so it must import nothing but the modules of Node.js.
 
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
+import { addAbortListener, once } from "node:events";
 import { readFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
@@ -251,7 +251,8 @@ function authorizationOf({ token, user, password }) {
 
 // All clients share them. An idle connection does not keep the process alive. A node closes one after 75 s, and a proxy
 // may do so earlier.
-const keeping = { keepAlive: true, timeout: 30_000, maxFreeSockets: 64 };
+const mostAtOnce = { calls: 64, polls: 128 }; // for each node. Long polls count apart, so they hold up no other call.
+const keeping = { keepAlive: true, timeout: 30_000, maxFreeSockets: mostAtOnce.calls };
 const agents = { "http:": new http.Agent(keeping), "https:": new https.Agent(keeping) };
 
 const urlOf = (node) => new URL(node.includes("://") ? node : `http://${node}`);
@@ -291,14 +292,70 @@ async function exchange(node, call, body, mostMs) {
     }
 }
 
+// The calls of one kind to one node. Those beyond the limit wait in order, and their timeouts begin when they are sent.
+class Lane {
+    static #busy = new Map();
+    #name;
+    #most;
+    #running = 0;
+    #waiting = new Set(); // of functions that take true to send the call, and false to send it elsewhere
+    #order = this.#waiting.values(); // A new iterator would have to skip all deleted entries.
+    #failuresInRow = 0;
+    #servedAt = 0;
+
+    static of(node, kind) {
+        const name = `${kind} ${urlOf(node).origin}`;
+        return Lane.#busy.getOrInsertComputed(name, () => new Lane(name, mostAtOnce[kind]));
+    }
+
+    constructor(name, most) {
+        [this.#name, this.#most] = [name, most];
+    }
+
+    // Returns what send() does. attempt.excusedMs becomes the time for which the call has waited behind calls that were served.
+    async run(attempt, signal, send) {
+        signal?.throwIfAborted();
+        if (this.#running < this.#most) {
+            ++this.#running;
+        } else {
+            const since = performance.now();
+            const isAdmitted = await this.#turn(signal);
+            attempt.excusedMs = Math.max(0, this.#servedAt - since);
+            if (!isAdmitted) return [0, { message: `${attempt.node}: not sent, because the calls before it have failed` }];
+        }
+        try {
+            const outcome = await send();
+            this.#note(outcome[0]);
+            return outcome;
+        } finally {
+            if (this.#waiting.size > 0) this.#wakeNext(true);
+            else if (--this.#running === 0) Lane.#busy.delete(this.#name);
+        }
+    }
+
+    async #turn(signal) {
+        const { promise, resolve, reject } = Promise.withResolvers();
+        using _ = signal && addAbortListener(signal, () => this.#waiting.delete(resolve) && reject(signal.reason));
+        this.#waiting.add(resolve);
+        return await promise;
+    }
+
+    // A silent node, or one that refuses everything, must not cost each waiting call a timeout of its own.
+    #note(status) {
+        if (!temporary.includes(status)) [this.#failuresInRow, this.#servedAt] = [0, performance.now()];
+        else if (++this.#failuresInRow >= this.#most || status === 0) while (this.#waiting.size > 0) this.#wakeNext(false);
+    }
+
+    #wakeNext(isAdmitted) {
+        const wake = this.#order.next().value;
+        this.#waiting.delete(wake);
+        wake(isAdmitted);
+    }
+}
+
 // Only the coordinator remembers the id of such an increment, and another node may coordinate the retry.
 const mayCountTwice = (path, body = "") =>
     path.startsWith("counter/") || (path.startsWith("map/") && Buffer.from(body).includes('"add"'));
-
-// A second more than the node may take. The defaults are those of the node.
-function timeoutMs(path, { wait_ms = path === "changes" ? 30_000 : 0, timeout_ms = 0 }) {
-    return Number(wait_ms) + Math.max(timeout_ms, 5000) + 1000;
-}
 
 export class Client {
     #turn = 0;
@@ -424,10 +481,10 @@ export class Client {
         const results = [];
         const pending = [...encoded.keys()];
         for (let attempts = this.#attempts(); pending.length > 0; ) {
-            const { value: node, done } = await attempts.next();
+            const { value: attempt, done } = await attempts.next();
             if (done) break;
             const sent = pending.splice(0);
-            const answers = await this.#askBatch(node, sent.map((at) => encoded[at]));
+            const answers = await this.#askBatch(attempt, sent.map((at) => encoded[at]));
             const advances = answers.some((answer) => answer.status === 200);
             for (const at of sent) {
                 const { status, ...answer } = answers.shift();
@@ -454,13 +511,13 @@ export class Client {
         const takesId = writes && !path.startsWith("ttl/") && !isGiven(options.keep_ttl);
         const headers = { ...options.headers, ...(takesId && !hasId && { "Idempotency-Key": randomUUID() }) };
         let failure;
-        for await (const node of this.#attempts()) {
-            const [status, answer] = await this.#ask(node, method, path, { ...options, body, headers });
+        for await (const attempt of this.#attempts()) {
+            const [status, answer] = await this.#ask(attempt, method, path, { ...options, body, headers });
             if (isSuccess(status, answer)) return answer;
             failure = failureOf(status, answer, failure, { writes });
             if (!temporary.includes(status)) break;
             if (failure.mayExist && mayCountTwice(path, body)) {
-                this.#turn = (this.nodes.indexOf(node) + 1) % this.nodes.length; // for the next call
+                this.#turn = (this.nodes.indexOf(attempt.node) + 1) % this.nodes.length; // for the next call
                 break;
             }
         }
@@ -478,10 +535,12 @@ export class Client {
 
     // The node for each attempt, at least one, with growing pauses between them.
     async *#attempts() {
-        const deadline = performance.now() + this.patienceMs;
+        let deadline = performance.now() + this.patienceMs;
         for (let pause = 10; ; pause = Math.min(2 * pause, 1000)) {
             const turn = this.#turn;
-            yield this.nodes[turn];
+            const attempt = { node: this.nodes[turn], excusedMs: 0 };
+            yield attempt;
+            deadline += attempt.excusedMs;
             this.#turn = (turn + 1) % this.nodes.length;
             if (performance.now() >= deadline) return;
             await sleep(pause);
@@ -499,8 +558,8 @@ export class Client {
         }
     }
 
-    async #askBatch(node, entries) {
-        const [status, answer] = await this.#ask(node, "POST", "batch", { body: JSON.stringify({ entries }) });
+    async #askBatch(attempt, entries) {
+        const [status, answer] = await this.#ask(attempt, "POST", "batch", { body: JSON.stringify({ entries }) });
         return status === 200 ? answer.results : entries.map(() => ({ ...answer, status }));
     }
 
@@ -508,13 +567,17 @@ export class Client {
         return stateIn(await this.request(method, `${route}/${percentEncoded("key", asKey("key", key))}`, options));
     }
 
-    async #ask(node, method, path, { body, headers, signal, ...parameters }) {
+    async #ask(attempt, method, path, { body, headers, signal, ...parameters }) {
+        const { node } = attempt;
         const query = Object.entries(parameters)
             .filter(([, value]) => value !== undefined)
             .map(([name, value]) => `${name}=${percentEncoded(name, value)}`);
         const call = { method, path: `/api/v1/${path}?${query.join("&")}`, headers, signal, ca: this.#ca };
         const authorization = this.#authorization ?? (process.env.RINGCTL_TOKEN && `Bearer ${process.env.RINGCTL_TOKEN}`);
         if (authorization && urlOf(node).protocol === "https:") call.headers = { ...headers, Authorization: authorization };
-        return exchange(node, call, body, timeoutMs(path, parameters));
+        // The timeout is a second more than the node may take. The defaults are those of the node.
+        const { wait_ms = path === "changes" ? 30_000 : 0, timeout_ms = 0 } = parameters;
+        const mostMs = Number(wait_ms) + Math.max(timeout_ms, 5000) + 1000;
+        return Lane.of(node, wait_ms > 0 ? "polls" : "calls").run(attempt, signal, () => exchange(node, call, body, mostMs));
     }
 }

@@ -13,6 +13,7 @@ import sys
 import tempfile
 import threading
 import unittest
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -151,13 +152,16 @@ class Recorder(BaseHTTPRequestHandler):
     def answer(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.server.ids.append(self.headers["Idempotency-Key"])
+        if "/changes" in self.path or "/held" in self.path:
+            self.server.released.wait()
         if self.server.unanswered:
             self.server.unanswered -= 1
             self.close_connection = True
             return
         counter = {"value": "1", "written_ms": 1, "content_type": "application/vnd.ringmaster.counter+json"}
         body = json.dumps({"context": "c", "sum": 1, "siblings": [counter]}).encode()
-        self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body))
+        with suppress(BrokenPipeError):
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body))
 
     do_GET = do_PUT = do_POST = do_DELETE = answer
 
@@ -165,7 +169,9 @@ class Recorder(BaseHTTPRequestHandler):
 class Connections(Clients):
     def recorder(self, driver, patience_s):
         server = self.enterContext(ThreadingHTTPServer((self.box.host, 0), Recorder))
-        server.links, server.ids, server.unanswered = [], [], 0
+        server.socket.listen(1024)
+        server.links, server.ids, server.unanswered, server.released = [], [], 0, threading.Event()
+        self.addCleanup(server.released.set)
         threading.Thread(target=server.serve_forever, args=[0.05], daemon=True).start()
         self.addCleanup(server.shutdown)
         server.address = f"{self.box.host}:{server.server_port}"
@@ -208,12 +214,64 @@ class Connections(Clients):
         subprocess.run([*INTERPRETERS["py"], "-c", program, server.address], cwd=installed, check=True, timeout=WAIT_SECONDS)
         self.assertEqual((len(server.links), len(server.ids)), (3, 4))
 
+    def test_python_errors_and_results_are_pickled_and_copied_whole(self):
+        program = """if True:
+            import copy, pickle, ring_client, ring_watch
+            error, state = ring_client.RingError(503, {"error": "e"}, True), ring_client.State([b"v"], "c", 1, expires_ms=2)
+            batch = ring_client.BatchError([state, error])
+            error.task = batch.task = 7
+            for one in error, batch, state, ring_watch.Change(b"k", b"v", None, False, {}):
+                for other in copy.copy(one), copy.deepcopy(one), *(pickle.loads(pickle.dumps(one, n)) for n in range(6)):
+                    assert repr((other, vars(other))) == repr((one, vars(one))), vars(other)"""
+        subprocess.run([*INTERPRETERS["py"], "-c", program], cwd=installed, check=True, timeout=WAIT_SECONDS)
+
+    def start_javascript(self, program, *servers):
+        head = ('import { Client } from "ringmaster-client"; const nodes = process.argv.slice(1);'
+                'const many = (count, call) => Promise.all(Array.from({ length: count }, call));')
+        process = self.box.enter_context(subprocess.Popen(
+            ["node", "--input-type=module", "-e", head + program, *(server.address for server in servers)], cwd=installed))
+        self.box.callback(process.kill)
+        return process
+
+    def test_javascript_calls_share_few_connections_and_pass_long_polls(self):
+        server = self.recorder(self.drivers[1], 0)
+        process = self.start_javascript("""
+            const client = new Client(nodes, 0), closer = new AbortController();
+            const polls = many(200, () => client.request("GET", "changes", { wait_ms: 300_000 }));
+            const last = client.request("GET", "changes", { signal: closer.signal }).catch((error) => error.name);
+            await many(500, () => client.get("k"));
+            closer.abort();
+            if (await last === "AbortError") await client.get("k");
+            await polls;""", server)
+        wait_for("the reads have passed the polls", lambda: len(server.ids) == 128 + 501)
+        self.assertLessEqual(len(server.links), 128 + 64)
+        server.released.set()
+        self.assertEqual((process.wait(WAIT_SECONDS), len(server.ids)), (0, 200 + 501))
+
+    def test_waiting_javascript_calls_leave_a_failed_node_with_their_patience_unspent(self):
+        failing, sound = (self.recorder(self.drivers[1], 0) for _ in range(2))
+        process = self.start_javascript("""
+            const client = new Client(nodes, 60_000), now = performance.now.bind(performance);
+            const first = client.get("k").then(() => { performance.now = () => now() + 61_000; });
+            many(63, () => client.get("held")).catch(() => {});
+            client.get("k");
+            client.get("held").catch(() => {});
+            await Promise.all([first, many(300, () => client.addToCounter("k"))]);""", failing, sound)
+        wait_for("all connections are busy", lambda: len(failing.ids) == 2 + 64)
+        sound.released.set()
+        for link in failing.links[:3]:  # A read on one of the two kept connections is only repeated.
+            link.shutdown(socket.SHUT_RDWR)
+        wait_for("the increments have moved on", lambda: sum(map(bool, sound.ids)) == 300)
+        failing.released.set()
+        self.assertEqual((process.wait(WAIT_SECONDS), any(failing.ids)), (0, False))
+
 
 class Contents(unittest.TestCase):
     def test_the_packages_have_the_version_the_licence_and_types_and_need_nothing(self):
         version = re.search(r"project\(Ringmaster VERSION (\S+)", (ROOT / "CMakeLists.txt").read_text())[1]
         wheel, tarball = installed / f"ringmaster_client-{version}.dist-info", installed / "node_modules/ringmaster-client"
         self.assertNotIn("Requires-Dist", (wheel / "METADATA").read_text())
+        self.assertRegex((wheel / "METADATA").read_text(), r"\nLicense(-Expression)?: MIT\n")
         manifest = json.loads((tarball / "package.json").read_text())
         self.assertEqual((manifest["version"], manifest["license"], manifest.get("dependencies")), (version, "MIT", None))
         for folder in wheel, tarball:
@@ -226,7 +284,8 @@ class Contents(unittest.TestCase):
 
     def test_the_types_declare_each_method_of_the_javascript_client(self):
         tarball = installed / "node_modules/ringmaster-client"
-        methods = re.findall(r"^    async \*?(\w+)\(", (tarball / "ring_client.mjs").read_text(), re.MULTILINE)
+        code = (tarball / "ring_client.mjs").read_text().partition("export class Client")[2]
+        methods = re.findall(r"^    async \*?(\w+)\(", code, re.MULTILINE)
         declared = re.findall(r"^    (\w+)[(<]", (tarball / "ring_client.d.mts").read_text(), re.MULTILINE)
         self.assertEqual({*methods, "constructor"}, set(declared))
 

@@ -39,7 +39,8 @@ class RingError(Exception):
         self.status, self.answer, self.may_exist = status, answer, may_exist
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self.status, self.answer, self.may_exist)
+        """Python would call the class with the message alone. This suits each subclass, and keeps added notes."""
+        return Exception.__new__, (type(self), *self.args), vars(self)
 
 
 def bytes_in(answer: dict[str, Any], name: str) -> bytes:
@@ -82,9 +83,6 @@ class BatchError(RingError):
         first = next(each for each in results if isinstance(each, RingError))
         super().__init__(first.status, first.answer, first.may_exist)
         self.results = results
-
-    def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self.results,)
 
 
 def state_in(answer: dict[str, Any]) -> State:
