@@ -19,6 +19,7 @@
 #include "nodecore/io/sqlite/upgrade/store_upgrade.h"
 
 #include <QCoreApplication>
+#include <QNetworkProxy>
 
 #include <csignal>
 #include <cstdio>
@@ -48,6 +49,7 @@ void prepareProcess()
     // itself and keep the memory of a burst. A lower threshold would cost a quarter more processor time with
     // values of 1 MiB.
     setAllocatorThresholds({.mappedBlockBytes = 8 * 1024 * 1024, .keptFreeBytes = 64 * 1024 * 1024});
+    QNetworkProxy::setApplicationProxy(QNetworkProxy::NoProxy); // Only the alerts use the server's proxy.
     ::umask(0077);
     std::signal(SIGPIPE, SIG_IGN);
     // "systemctl reload" must not end a node that has nothing to reload.

@@ -11,6 +11,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QLatin1StringView alertmanagerPath("/api/v2/alerts");
+constexpr QLatin1StringView webhookPauseField("webhook_paused_until");
+constexpr QLatin1StringView heartbeatPauseField("heartbeat_paused_until");
+constexpr QLatin1StringView pauseRevisionField("pause_revision");
 
 std::unexpected<Error> refusedAlertChange(const QString& why)
 {
@@ -38,6 +41,7 @@ Result<AlertTargets> withChangedWebhook(AlertTargets targets, const AlertChange&
     const Result<QUrl> url = change.webhook ? alertUrlFrom(*change.webhook, u"webhook"_s) : targets.webhook;
     if (!url)
         return std::unexpected(url.error());
+    const bool isNew = change.webhook || change.format.value_or(targets.format) != targets.format;
     if (*url != targets.webhook)
         targets = {.webhook = *url, .format = alertFormatOf(*url), .heartbeat = targets.heartbeat};
     targets.format = change.format.value_or(targets.format);
@@ -48,8 +52,12 @@ Result<AlertTargets> withChangedWebhook(AlertTargets targets, const AlertChange&
         return refusedAlertChange(u"The name has more than %1 characters."_s.arg(maxAlertNameLength));
     if (targets.name.contains("://"_L1))
         return refusedAlertChange(u"Every reader sees the name, so it must not be a URL."_s);
-    if (targets.format == AlertFormat::Alertmanager && targets.webhook.path().size() <= 1)
-        targets.webhook.setPath(alertmanagerPath);
+    if (targets.format == AlertFormat::Alertmanager && isNew) {
+        const QString path = targets.webhook.adjusted(QUrl::StripTrailingSlash).path(QUrl::FullyEncoded);
+        const QString prefix = path.size() > 1 ? path : QString();
+        targets.webhook.setPath(path.endsWith("/alerts"_L1) ? path : QString(prefix + alertmanagerPath),
+                                QUrl::TolerantMode);
+    }
     return targets;
 }
 
@@ -65,14 +73,24 @@ void AlertSettings::merge(const AlertSettings& other)
         quietUntil = other.quietUntil;
         quietRevision = other.quietRevision;
     }
+    if (other.pauseRevision > pauseRevision) {
+        pauses = other.pauses;
+        pauseRevision = other.pauseRevision;
+    }
 }
 
 AlertFormat alertFormatOf(const QUrl& webhook)
 {
     constexpr int alertmanagerPort = 9093;
-    if (webhook.path().endsWith(alertmanagerPath) || webhook.port() == alertmanagerPort)
+    const QString path = webhook.adjusted(QUrl::StripTrailingSlash).path();
+    if (path.endsWith(alertmanagerPath) || path == "/alertmanager"_L1 || webhook.port() == alertmanagerPort)
         return AlertFormat::Alertmanager;
-    return webhook.path().contains("/hooks/"_L1) ? AlertFormat::Mattermost : AlertFormat::Slack;
+    return path.contains("/hooks/"_L1) ? AlertFormat::Mattermost : AlertFormat::Slack;
+}
+
+bool isOfSlack(const QUrl& webhook)
+{
+    return webhook.host() == "hooks.slack.com"_L1 || webhook.path().startsWith("/services/T"_L1);
 }
 
 QString titleOf(AlertFormat format)
@@ -132,7 +150,10 @@ QJsonObject toJson(const AlertSettings& settings)
                        {field::name, settings.targets.name},
                        {alert_word::heartbeatUrl, settings.targets.heartbeat.toString(QUrl::FullyEncoded)},
                        {alert_word::revision, settings.revision},
-                       {alert_word::quietRevision, settings.quietRevision}};
+                       {alert_word::quietRevision, settings.quietRevision},
+                       {pauseRevisionField, settings.pauseRevision}};
+    setAlertTime(object, webhookPauseField, settings.pauses.webhook);
+    setAlertTime(object, heartbeatPauseField, settings.pauses.heartbeat);
     setAlertTime(object, alert_word::quietUntil, settings.quietUntil);
     return object;
 }
@@ -148,7 +169,10 @@ std::optional<AlertSettings> alertSettingsFrom(const QJsonObject& object)
                     .heartbeat = QUrl(from.textOr(alert_word::heartbeatUrl, maxAlertUrlLength, {}))},
         .revision = from.integerOr(alert_word::revision, 0),
         .quietUntil = alertTimeFrom(from, alert_word::quietUntil),
-        .quietRevision = from.integerOr(alert_word::quietRevision, 0)};
+        .quietRevision = from.integerOr(alert_word::quietRevision, 0),
+        .pauses = {.webhook = alertTimeFrom(from, webhookPauseField),
+                   .heartbeat = alertTimeFrom(from, heartbeatPauseField)},
+        .pauseRevision = from.integerOr(pauseRevisionField, 0)};
     return from.problem() ? std::nullopt : std::optional(settings);
 }
 

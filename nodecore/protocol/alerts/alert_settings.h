@@ -37,13 +37,22 @@ struct AlertChange {
     std::optional<QString> heartbeat = {};
 };
 
-// Each of the two parts counts its changes, so that a silence on one side of a split cannot undo a new URL
+// Until when the receivers have asked for no further request. UTC; invalid: they have not.
+struct AlertPauses {
+    QDateTime webhook = {};
+    QDateTime heartbeat = {};
+    friend bool operator==(const AlertPauses&, const AlertPauses&) = default;
+};
+
+// Each of the three parts counts its changes, so that a silence on one side of a split cannot undo a new URL
 // on the other.
 struct AlertSettings {
     AlertTargets targets = {};
     qint64 revision = 0;
     QDateTime quietUntil = {}; // UTC; invalid: no silence
     qint64 quietRevision = 0;
+    AlertPauses pauses = {};
+    qint64 pauseRevision = 0;
 
     // Takes each part of `other` that has more changes.
     void merge(const AlertSettings& other);
@@ -52,6 +61,8 @@ struct AlertSettings {
 
 // The format that the URL suggests. Slack's is the default, because most chats take it.
 AlertFormat alertFormatOf(const QUrl& webhook);
+// False for the other chats that get Slack's format.
+bool isOfSlack(const QUrl& webhook);
 // "Slack", "Mattermost" or "Alertmanager".
 QString titleOf(AlertFormat format);
 // Fails with Malformed.

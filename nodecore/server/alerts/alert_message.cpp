@@ -40,10 +40,11 @@ QString chatEscaped(AlertFormat format, const QString& line)
     return escaped;
 }
 
-QByteArray chatBody(AlertFormat format, const QString& escaped)
+// Google Chat refuses a field that it does not know.
+QByteArray chatBody(const AlertTargets& targets, const QString& escaped)
 {
     QJsonObject body{{u"text"_s, escaped}};
-    if (format == AlertFormat::Slack) {
+    if (targets.format == AlertFormat::Slack && isOfSlack(targets.webhook)) {
         body.insert("mrkdwn"_L1, false);
         body.insert("unfurl_links"_L1, false);
     }
@@ -128,8 +129,8 @@ QString chatMessage(AlertFormat format, const AlertOrigin& origin, const QList<A
 // ---- Alertmanager ---------------------------------------------------------------------------------------
 
 // The labels are those of the shipped rule RingmasterFinding, and name no sender, so Alertmanager joins the
-// copies from several nodes. Without an end, an alert lasts for Alertmanager's resolve_timeout.
-QJsonObject alertmanagerEntry(const AlertOrigin& origin, const Alert& alert, const QDateTime& end = {})
+// copies from several nodes.
+QJsonObject alertmanagerEntry(const AlertOrigin& origin, const Alert& alert, const QDateTime& end)
 {
     const Finding& finding = alert.finding;
     QJsonObject labels{{u"alertname"_s, u"RingmasterFinding"_s},
@@ -141,17 +142,17 @@ QJsonObject alertmanagerEntry(const AlertOrigin& origin, const Alert& alert, con
     const QJsonObject annotations{
         {u"summary"_s, finding.title},
         {u"description"_s, QString(finding.effect + u' ' + finding.remedy.advice).trimmed()}};
-    QJsonObject entry{{u"labels"_s, labels}, {u"annotations"_s, annotations}};
+    QJsonObject entry{{u"labels"_s, labels},
+                      {u"annotations"_s, annotations},
+                      {u"endsAt"_s, end.toUTC().toString(Qt::ISODate)}};
     // Another node's clock may have given the start, and Alertmanager refuses one after the end.
-    if (finding.since.isValid() && (!end.isValid() || finding.since <= end))
+    if (finding.since.isValid() && finding.since <= end)
         entry.insert("startsAt"_L1, finding.since.toUTC().toString(Qt::ISODate));
-    if (end.isValid())
-        entry.insert("endsAt"_L1, end.toUTC().toString(Qt::ISODate));
     return entry;
 }
 
 QJsonArray alertmanagerEntries(const AlertOrigin& origin, const QList<AlertEvent>& events,
-                               const QList<Alert>& open)
+                               const QList<Alert>& open, const QDateTime& expiry)
 {
     QJsonArray entries;
     for (const AlertEvent& event : events) {
@@ -162,30 +163,33 @@ QJsonArray alertmanagerEntries(const AlertOrigin& origin, const QList<AlertEvent
             entries.append(alertmanagerEntry(origin, ended, event.time));
     }
     for (const Alert& alert : open)
-        entries.append(alertmanagerEntry(origin, alert));
+        entries.append(alertmanagerEntry(origin, alert, expiry));
     return entries;
 }
 
 } // namespace
 
-QByteArray alertMessage(AlertFormat format, const AlertOrigin& origin, const QList<AlertEvent>& events,
-                        const QList<Alert>& open)
+QByteArray alertMessage(const AlertTargets& targets, const AlertOrigin& origin,
+                        const QList<AlertEvent>& events, const QList<Alert>& open, const QDateTime& expiry)
 {
-    if (format == AlertFormat::Alertmanager)
-        return QJsonDocument(alertmanagerEntries(origin, events, open)).toJson(QJsonDocument::Compact);
-    return chatBody(format, chatMessage(format, origin, events, open));
+    if (targets.format == AlertFormat::Alertmanager)
+        return QJsonDocument(alertmanagerEntries(origin, events, open, expiry))
+            .toJson(QJsonDocument::Compact);
+    return chatBody(targets, chatMessage(targets.format, origin, events, open));
 }
 
-QByteArray alertTestMessage(AlertFormat format, const AlertOrigin& origin)
+QByteArray alertTestMessage(const AlertTargets& targets, const AlertOrigin& origin, const QDateTime& expiry)
 {
     const QString text =
         u"Test: the alerts of %1 arrive here. Sent by %2."_s.arg(origin.cluster, origin.node);
-    if (format != AlertFormat::Alertmanager)
-        return chatBody(format, chatEscaped(format, text));
+    if (targets.format != AlertFormat::Alertmanager)
+        return chatBody(targets, chatEscaped(targets.format, text));
     const QJsonObject labels{{u"alertname"_s, u"RingmasterTest"_s},
                              {u"cluster"_s, origin.cluster},
                              {u"severity"_s, textOf(FindingSeverity::Warning)}};
-    const QJsonObject entry{{u"labels"_s, labels}, {u"annotations"_s, QJsonObject{{u"summary"_s, text}}}};
+    const QJsonObject entry{{u"labels"_s, labels},
+                            {u"annotations"_s, QJsonObject{{u"summary"_s, text}}},
+                            {u"endsAt"_s, expiry.toUTC().toString(Qt::ISODate)}};
     return QJsonDocument(QJsonArray{entry}).toJson(QJsonDocument::Compact);
 }
 

@@ -2,7 +2,7 @@
 // The JSON bodies for Slack's and Mattermost's incoming webhooks, and for Alertmanager's API v2. Pure.
 #pragma once
 
-#include "nodecore/protocol/words/alert_words.h"
+#include "nodecore/protocol/alerts/alert_settings.h"
 #include "nodecore/server/alerts/alert.h"
 
 namespace ringmaster {
@@ -13,8 +13,9 @@ struct AlertOrigin {
 };
 
 // open: the alerts that hold after the events. A chat gets all events as one message of bounded size.
-QByteArray alertMessage(AlertFormat format, const AlertOrigin& origin, const QList<AlertEvent>& events,
-                        const QList<Alert>& open);
-QByteArray alertTestMessage(AlertFormat format, const AlertOrigin& origin);
+// expiry: when Alertmanager ends an open alert that nobody has repeated.
+QByteArray alertMessage(const AlertTargets& targets, const AlertOrigin& origin,
+                        const QList<AlertEvent>& events, const QList<Alert>& open, const QDateTime& expiry);
+QByteArray alertTestMessage(const AlertTargets& targets, const AlertOrigin& origin, const QDateTime& expiry);
 
 } // namespace ringmaster

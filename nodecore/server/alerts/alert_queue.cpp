@@ -5,7 +5,8 @@ namespace ringmaster {
 
 void AlertQueue::add(const QList<AlertEvent>& events, MonoTime now, bool leads)
 {
-    while (!m_ofLeader.empty() && now - m_ofLeader.front().first > keptByFollowers)
+    while (!m_ofLeader.empty() &&
+           (now - m_ofLeader.front().first > keptByFollowers || std::ssize(m_ofLeader) > mostEvents))
         m_ofLeader.pop_front();
     if (leads) {
         for (const auto& [time, event] : m_ofLeader)
@@ -20,6 +21,12 @@ void AlertQueue::add(const QList<AlertEvent>& events, MonoTime now, bool leads)
     }
     if (m_due.size() > mostEvents)
         m_due = m_due.last(mostEvents);
+}
+
+void AlertQueue::keep(MonoTime now)
+{
+    for (auto& [time, event] : m_ofLeader)
+        time = now;
 }
 
 void AlertQueue::remove(const QList<AlertEvent>& delivered)

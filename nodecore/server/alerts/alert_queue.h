@@ -20,6 +20,8 @@ public:
 
     // Call this in each round, also without events.
     void add(const QList<AlertEvent>& events, MonoTime now, bool leads);
+    // Starts the follower's time anew, because the leader may not send now.
+    void keep(MonoTime now);
     // The events that this node must send, the oldest first.
     const QList<AlertEvent>& due() const { return m_due; }
     void remove(const QList<AlertEvent>& delivered);

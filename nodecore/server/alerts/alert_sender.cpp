@@ -28,13 +28,11 @@ bool AlertSender::Channel::needsRepeat(MonoTime now) const
     return failsSince || !lastAttempt || now - *lastAttempt >= repeatsEvery;
 }
 
-AlertSender::AlertSender(AlertOrigin origin, const AlertMemory& memory,
-                         std::unique_ptr<AlertTransport> transport, Log& log, AlertDelays delays)
+AlertSender::AlertSender(AlertOrigin origin, const AlertMemory& memory, Ports ports, AlertDelays delays)
     : m_origin(std::move(origin))
-    , m_log(log)
     , m_settings(memory.settings)
     , m_tracker(delays)
-    , m_transport(std::move(transport))
+    , m_ports(std::move(ports))
 {
     m_tracker.restore(memory.open);
     m_queue.add(memory.due, {}, true);
@@ -47,7 +45,8 @@ void AlertSender::setSettings(const AlertSettings& settings)
     if (settings.targets.webhook != before.webhook || settings.targets.format != before.format) {
         m_tracker.beginAgain();
         m_queue = {};
-        m_webhook = {.name = m_webhook.name};
+        const bool isSame = settings.targets.webhook == before.webhook;
+        m_webhook = {.name = m_webhook.name, .pausedUntil = isSame ? m_webhook.pausedUntil : QDateTime()};
     }
     if (settings.targets.heartbeat != before.heartbeat)
         m_heartbeat = {.name = m_heartbeat.name};
@@ -59,9 +58,33 @@ void AlertSender::takeRound(AlertRound round)
     const bool isQuiet = m_settings.quietUntil.isValid() && round.time < m_settings.quietUntil;
     round.isMuted = isQuiet || m_settings.targets.webhook.isEmpty();
     m_leads = round.leads;
+    const bool isPaused = endOfPause(m_webhook).isValid();
+    if (isPaused)
+        m_queue.keep(round.now);
     m_queue.add(m_tracker.observe(round), round.now, round.leads);
-    sendMessage(round);
-    sendHeartbeat(round);
+    if (!isPaused)
+        sendMessage(round);
+    if (!endOfPause(m_heartbeat).isValid())
+        sendHeartbeat(round);
+}
+
+// A pause that is too long comes from a wrong clock.
+QDateTime AlertSender::endOfPause(const Channel& channel) const
+{
+    const AlertPauses& shared = m_settings.pauses;
+    const QDateTime time = m_ports.time();
+    for (const QDateTime& end :
+         {channel.pausedUntil, &channel == &m_webhook ? shared.webhook : shared.heartbeat}) {
+        if (time < end && end <= time.addSecs(longestAlertPause.count() + 60))
+            return end;
+    }
+    return {};
+}
+
+// Alertmanager compares this time with its own clock.
+QDateTime AlertSender::expiryOfOpenAlerts() const
+{
+    return m_ports.time().addSecs(alertmanagerKeeps.count() + std::max<qint64>(m_webhook.secondsAhead, 0));
 }
 
 void AlertSender::sendMessage(const AlertRound& round)
@@ -76,15 +99,15 @@ void AlertSender::sendMessage(const AlertRound& round)
     if (events.isEmpty() && !repeats)
         return;
     const AlertRequest request{.url = targets.webhook,
-                               .body = alertMessage(targets.format, m_origin, events, open)};
+                               .body = alertMessage(targets, m_origin, events, open, expiryOfOpenAlerts())};
     send(m_webhook, request, round.now, [this, events, time = round.time] {
         m_queue.remove(events);
         if (events.isEmpty())
             return;
         m_webhook.lastSent = time;
-        m_log.write({.event = "alerts-sent",
-                     .text = u"has sent alerts; begins and ends: {changes}"_s,
-                     .fields = {{"changes", events.size()}}});
+        m_ports.log.write({.event = "alerts-sent",
+                           .text = u"has sent alerts; begins and ends: {changes}"_s,
+                           .fields = {{"changes", events.size()}}});
     });
 }
 
@@ -105,22 +128,41 @@ void AlertSender::sendHeartbeat(const AlertRound& round)
     send(m_heartbeat, {.url = url}, round.now, [this, time = round.time] { m_heartbeat.lastSent = time; });
 }
 
+void AlertSender::transmit(Channel& channel, const AlertRequest& request,
+                           std::function<void(const QString& problem)> done)
+{
+    m_ports.transport->send(
+        request, [this, &channel, url = request.url, done = std::move(done)](const AlertOutcome& outcome) {
+            const AlertTargets& targets = m_settings.targets;
+            if (url == (&channel == &m_webhook ? targets.webhook : targets.heartbeat)) {
+                const QDateTime time = m_ports.time();
+                if (outcome.receiversTime.isValid())
+                    channel.secondsAhead = time.secsTo(outcome.receiversTime);
+                if (outcome.pause.count() > 0) {
+                    channel.pausedUntil = time.addSecs(outcome.pause.count() + 1); // the time is rounded down
+                    m_ports.sharePause(url, channel.pausedUntil);
+                }
+            }
+            done(outcome.problem);
+        });
+}
+
 void AlertSender::send(Channel& channel, const AlertRequest& request, MonoTime now,
                        std::function<void()> delivered)
 {
     channel.isBusy = true;
     channel.lastAttempt = now;
-    m_transport->send(
-        request, [this, &channel, now, delivered = std::move(delivered)](const QString& problem) {
-            if (channel.lastAttempt != now) // The channel has got another URL meanwhile.
-                return;
-            channel.isBusy = false;
-            channel.failsSince =
-                problem.isEmpty() ? std::nullopt : std::optional(channel.failsSince.value_or(now));
-            noteOutcome(channel, problem);
-            if (problem.isEmpty())
-                delivered();
-        });
+    transmit(channel, request,
+             [this, &channel, now, delivered = std::move(delivered)](const QString& problem) {
+                 if (channel.lastAttempt != now) // The channel has got another URL meanwhile.
+                     return;
+                 channel.isBusy = false;
+                 channel.failsSince =
+                     problem.isEmpty() ? std::nullopt : std::optional(channel.failsSince.value_or(now));
+                 noteOutcome(channel, problem);
+                 if (problem.isEmpty())
+                     delivered();
+             });
 }
 
 void AlertSender::noteOutcome(Channel& channel, const QString& problem)
@@ -139,7 +181,7 @@ void AlertSender::noteOutcome(Channel& channel, const QString& problem)
         entry.text = u"cannot deliver to the {outbox}, and keeps trying: {why}"_s;
         entry.fields.emplace_back("why", problem);
     }
-    m_log.write(entry);
+    m_ports.log.write(entry);
 }
 
 void AlertSender::test(const std::function<void(const Result<AlertTestResult>&)>& done)
@@ -155,19 +197,31 @@ void AlertSender::test(const std::function<void(const Result<AlertTestResult>&)>
         return;
     }
     const auto result = std::make_shared<AlertTestResult>(AlertTestResult{.node = m_origin.node});
-    const auto sendTest = [&](const QUrl& url, const QByteArray& body, std::optional<QString>& outcome) {
+    const auto countDown = [this, result, done] {
+        if (--m_testRequests == 0)
+            done(*result);
+    };
+    const auto sendTest = [&](Channel& channel, const QUrl& url, const QByteArray& body,
+                              std::optional<QString>& outcome) {
         if (url.isEmpty())
             return;
+        if (const QDateTime end = endOfPause(channel); end.isValid()) {
+            outcome =
+                u"the receiver has asked for a pause until "_s + end.toUTC().toString(u"HH:mm:ss 'UTC'");
+            return;
+        }
         ++m_testRequests;
-        m_transport->send({.url = url, .body = body, .timeout = alertTestTimeout},
-                          [this, result, &outcome, done](const QString& problem) {
-                              outcome = problem;
-                              if (--m_testRequests == 0)
-                                  done(*result);
-                          });
+        transmit(channel, {.url = url, .body = body, .timeout = alertTestTimeout},
+                 [&outcome, countDown](const QString& problem) {
+                     outcome = problem;
+                     countDown();
+                 });
     };
-    sendTest(targets.webhook, alertTestMessage(targets.format, m_origin), result->webhook);
-    sendTest(targets.heartbeat, {}, result->heartbeat);
+    ++m_testRequests;
+    sendTest(m_webhook, targets.webhook, alertTestMessage(targets, m_origin, expiryOfOpenAlerts()),
+             result->webhook);
+    sendTest(m_heartbeat, targets.heartbeat, {}, result->heartbeat);
+    countDown();
 }
 
 AlertStatus AlertSender::status(const QDateTime& time) const

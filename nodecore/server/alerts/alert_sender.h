@@ -24,19 +24,26 @@ class AlertSender {
 public:
     // For heartbeats, and for the open alerts that Alertmanager would forget.
     static constexpr std::chrono::seconds repeatsEvery{55};
+    static constexpr std::chrono::seconds alertmanagerKeeps{300};
     static constexpr std::chrono::seconds longestRetryPause{30};
     // When messages have failed for this long, the heartbeat stops, so that its receiver tells somebody.
     static constexpr std::chrono::minutes heartbeatOutlastsWebhook{5};
 
-    // log must outlive the sender.
-    AlertSender(AlertOrigin origin, const AlertMemory& memory, std::unique_ptr<AlertTransport> transport,
-                Log& log, AlertDelays delays = {});
+    struct Ports {
+        std::unique_ptr<AlertTransport> transport;
+        Log& log;                        // must outlive the sender
+        std::function<QDateTime()> time; // now, in UTC
+        // A receiver has asked for a pause, which the other nodes must get with their settings.
+        std::function<void(const QUrl& url, const QDateTime& until)> sharePause;
+    };
+
+    AlertSender(AlertOrigin origin, const AlertMemory& memory, Ports ports, AlertDelays delays = {});
 
     void setSettings(const AlertSettings& settings);
     // The sender decides round.isMuted by itself.
     void takeRound(AlertRound round);
-    // Sends a test message and a heartbeat, also during a silence. Fails with Conflict if neither has a URL,
-    // and with Unavailable during another test.
+    // Sends a test message and a heartbeat, also during a silence, but not during a receiver's pause. Fails
+    // with Conflict if neither has a URL, and with Unavailable during another test.
     void test(const std::function<void(const Result<AlertTestResult>&)>& done);
 
     // With the URLs. time: now, in UTC.
@@ -51,18 +58,24 @@ private:
         std::optional<MonoTime> failsSince = {};
         QString problem = {};
         QDateTime lastSent = {};
+        QDateTime pausedUntil = {}; // as this node was told
+        qint64 secondsAhead = 0;    // of the receiver's clock
 
         bool mayTry(MonoTime now) const;
         bool needsRepeat(MonoTime now) const;
     };
 
+    // Returns an invalid time if the receiver may get a request now.
+    QDateTime endOfPause(const Channel& channel) const;
+    QDateTime expiryOfOpenAlerts() const;
+    void transmit(Channel& channel, const AlertRequest& request,
+                  std::function<void(const QString& problem)> done);
     void sendMessage(const AlertRound& round);
     void sendHeartbeat(const AlertRound& round);
     void send(Channel& channel, const AlertRequest& request, MonoTime now, std::function<void()> delivered);
     void noteOutcome(Channel& channel, const QString& problem);
 
     AlertOrigin m_origin;
-    Log& m_log;
     AlertSettings m_settings;
     AlertTracker m_tracker;
     AlertQueue m_queue;
@@ -70,7 +83,7 @@ private:
     Channel m_heartbeat{.name = "heartbeat"};
     bool m_leads = false;
     int m_testRequests = 0;
-    std::unique_ptr<AlertTransport> m_transport; // last, because its callbacks use the other members
+    Ports m_ports; // last, because the transport's callbacks use the other members
 };
 
 } // namespace ringmaster

@@ -6,6 +6,7 @@
 #include "nodecore/io/eventloop/system_worker.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ringmaster {
 
@@ -14,7 +15,11 @@ AlertService::AlertService(Node& node, const Clock& clock, Log& log, const QStri
     : m_clock(clock)
     , m_file(dataFolder, node.config().cluster, std::make_unique<SystemWorker>())
     , m_sender({.cluster = node.config().cluster, .node = node.config().name}, m_file.load(),
-               std::make_unique<HttpAlertTransport>(), log, delays)
+               {.transport = std::make_unique<HttpAlertTransport>(),
+                .log = log,
+                .time = [this] { return time(); },
+                .sharePause = [this](const QUrl& url, const QDateTime& until) { sharePause(url, until); }},
+               delays)
     , m_settings(
           node.requests(),
           [&node] {
@@ -29,15 +34,38 @@ AlertService::AlertService(Node& node, const Clock& clock, Log& log, const QStri
     });
 }
 
+// The settings come first, so that a node which takes the lead knows of a pause. A read that fails leaves the
+// copy as it is, and the findings tell why it has failed.
 void AlertService::takeRound(AlertRound round)
 {
-    round.now = m_clock.now();
-    round.time = time();
-    m_sender.takeRound(std::move(round));
-    m_file.save(m_sender.memory());
-    // A read that fails leaves the copy as it is, and the findings tell why it has failed.
+    m_round = std::move(round);
     if (m_settings.isIdle())
-        m_settings.refresh([](const Result<void>&) {});
+        m_settings.refresh([this](const Result<void>&) { passRound(); });
+    else
+        passRound();
+}
+
+void AlertService::passRound()
+{
+    std::optional<AlertRound> round = std::exchange(m_round, {});
+    if (!round)
+        return;
+    round->now = m_clock.now();
+    round->time = time();
+    m_sender.takeRound(*std::move(round));
+    m_file.save(m_sender.memory());
+}
+
+void AlertService::sharePause(const QUrl& url, const QDateTime& until)
+{
+    const auto note = [url, until](AlertSettings& settings) -> Result<void> {
+        if (url == settings.targets.webhook)
+            settings.pauses.webhook = until;
+        if (url == settings.targets.heartbeat)
+            settings.pauses.heartbeat = until;
+        return {};
+    };
+    m_settings.change(note, [](const Result<void>&) {});
 }
 
 QDateTime AlertService::time() const

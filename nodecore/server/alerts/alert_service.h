@@ -24,7 +24,11 @@ public:
     QDateTime time() const; // now, in UTC
 
 private:
+    void passRound();
+    void sharePause(const QUrl& url, const QDateTime& until);
+
     const Clock& m_clock;
+    std::optional<AlertRound> m_round; // waits for the settings
     AlertFile m_file;
     AlertSender m_sender;
     AlertSettingsCache m_settings;

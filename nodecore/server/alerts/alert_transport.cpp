@@ -3,7 +3,9 @@
 
 #include "nodecore/base/build.h"
 #include "nodecore/io/tls/system_authorities.h"
+#include "nodecore/server/alerts/alert_proxy.h"
 
+#include <QFile>
 #include <QNetworkAccessManager>
 #include <QNetworkProxy>
 #include <QNetworkReply>
@@ -17,23 +19,24 @@ namespace {
 
 constexpr qint64 mostAlertAnswerBytes = 64LL * 1024;
 
-QString problemOfAlertStatus(int status)
+QNetworkProxy serversProxyFor(const QUrl& url)
 {
-    const QString answers = u"the receiver answers with status %1"_s.arg(status);
-    if (status / 100 == 3)
-        return answers + u", and the nodes follow no redirect"_s;
-    if (status == 400)
-        return answers + u", so the format may be wrong"_s;
-    if (status == 401 || status == 403 || status == 404 || status == 410)
-        return answers + u", so the URL may be wrong or revoked"_s;
-    return answers;
+    QFile file(u"/etc/environment"_s);
+    return alertProxyFor(url, QProcessEnvironment::systemEnvironment(),
+                         file.open(QIODevice::ReadOnly) ? file.read(mostAlertAnswerBytes) : QByteArray());
 }
 
+class AlertProxies final : public QNetworkProxyFactory {
+public:
+    QList<QNetworkProxy> queryProxy(const QNetworkProxyQuery& query) override
+    {
+        return {serversProxyFor(query.url())};
+    }
+};
+
 // QNetworkReply::errorString() would quote the URL.
-QString problemOfAlertReply(const QNetworkReply& reply)
+QString problemWithoutAlertAnswer(const QNetworkReply& reply)
 {
-    if (const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt(); status != 0)
-        return status / 100 == 2 ? QString() : problemOfAlertStatus(status);
     switch (reply.error()) {
     case QNetworkReply::HostNotFoundError:
         return u"the host's name is unknown"_s;
@@ -47,9 +50,29 @@ QString problemOfAlertReply(const QNetworkReply& reply)
     case QNetworkReply::SslHandshakeFailedError:
         return u"TLS fails: the receiver needs a valid certificate from an authority that the node's system "
                "trusts (Debian: ca-certificates)"_s;
+    case QNetworkReply::ProxyAuthenticationRequiredError:
+        return u"the proxy wants a user and a password"_s;
+    case QNetworkReply::ProxyConnectionRefusedError:
+    case QNetworkReply::ProxyNotFoundError:
+        return u"the proxy refuses, or cannot be reached"_s;
     default:
         return u"the receiver cannot be reached"_s;
     }
+}
+
+AlertOutcome outcomeOfAlertReply(QNetworkReply& reply, const QNetworkProxy& proxy)
+{
+    const AlertAnswer answer{.status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt(),
+                             .body = reply.isOpen() ? reply.read(mostAlertAnswerBytes) : QByteArray(),
+                             .retryAfter = reply.rawHeader("Retry-After"),
+                             .date = reply.rawHeader("Date")};
+    AlertOutcome outcome = answer.status == 0
+                               ? AlertOutcome{.problem = problemWithoutAlertAnswer(reply)}
+                               : alertOutcomeOf(answer, reply.url(), QDateTime::currentDateTimeUtc());
+    if (!outcome.problem.isEmpty() && proxy.type() != QNetworkProxy::NoProxy)
+        outcome.problem +=
+            u" (through the proxy %1:%2; no_proxy exempts a host)"_s.arg(proxy.hostName()).arg(proxy.port());
+    return outcome;
 }
 
 QNetworkRequest headOfAlertRequest(const AlertRequest& request)
@@ -78,9 +101,17 @@ HttpAlertTransport::~HttpAlertTransport() = default;
 
 void HttpAlertTransport::send(const AlertRequest& request, Done done)
 {
+    const QNetworkProxy proxy = serversProxyFor(request.url);
+    if (proxy.type() == QNetworkProxy::DefaultProxy) {
+        const QString problem =
+            u"the server's %1_proxy must look like http://HOST:PORT or socks5://HOST:PORT"_s.arg(
+                request.url.scheme());
+        return QTimer::singleShot(0, &m_context,
+                                  [done = std::move(done), problem] { done({.problem = problem}); });
+    }
     if (!m_network) {
         m_network = std::make_unique<QNetworkAccessManager>();
-        m_network->setProxy(QNetworkProxy::NoProxy);
+        m_network->setProxyFactory(new AlertProxies);
         m_network->setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
         m_network->setAutoDeleteReplies(true);
     }
@@ -90,7 +121,7 @@ void HttpAlertTransport::send(const AlertRequest& request, Done done)
     reply->setReadBufferSize(mostAlertAnswerBytes);
     QTimer::singleShot(request.timeout, reply, &QNetworkReply::abort);
     QObject::connect(reply, &QNetworkReply::finished, &m_context,
-                     [reply, done = std::move(done)] { done(problemOfAlertReply(*reply)); });
+                     [reply, proxy, done = std::move(done)] { done(outcomeOfAlertReply(*reply, proxy)); });
 }
 
 } // namespace ringmaster

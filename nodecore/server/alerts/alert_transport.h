@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sends HTTP requests to the URLs of the alerts. Follows no redirect and uses no proxy, so a secret reaches
-// only its own host. Qt does the network's work on a thread of its own.
+// Sends HTTP requests to the URLs of the alerts. Follows no redirect, so a secret reaches only its own host
+// and the server's proxy. Qt does the network's work on a thread of its own.
 #pragma once
+
+#include "nodecore/server/alerts/alert_answer.h"
 
 #include <QByteArray>
 #include <QObject>
@@ -23,9 +25,7 @@ struct AlertRequest {
 
 class AlertTransport {
 public:
-    // problem: part of a sentence, without anything of the URL or of the answer's body. Empty after a status
-    // of 2xx.
-    using Done = std::function<void(const QString& problem)>;
+    using Done = std::function<void(const AlertOutcome&)>;
 
     virtual ~AlertTransport() = default;
     // Calls done once, from the event loop, and never after the destructor.

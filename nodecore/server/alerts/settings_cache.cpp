@@ -112,6 +112,12 @@ void AlertSettingsCache::applyChange(const VersionVector& context, Reach reach)
         ++next.revision;
     if (next.quietUntil != m_copy.quietUntil)
         ++next.quietRevision;
+    if (next.targets.webhook != m_copy.targets.webhook)
+        next.pauses.webhook = {};
+    if (next.targets.heartbeat != m_copy.targets.heartbeat)
+        next.pauses.heartbeat = {};
+    if (next.pauses != m_copy.pauses)
+        ++next.pauseRevision;
     write(next, context, reach);
 }
 

@@ -18,7 +18,7 @@ class Receiver(ThreadingHTTPServer):
 
     def __init__(self, host):
         super().__init__((host, 0), Handler)
-        self.status, self.requests = 200, []
+        self.status, self.requests, self.retry_after = 200, [], "0"
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def __exit__(self, *_):
@@ -36,12 +36,13 @@ class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         self.server.requests.append((self.path, self.headers, self.rfile.read(int(self.headers.get("Content-Length", 0)))))
         self.send_response(self.server.status)
+        self.send_header("Retry-After", self.server.retry_after)
         self.send_header("Location", "/elsewhere")
         self.send_header("Content-Length", str(len(self.path)))
         self.end_headers()
         self.wfile.write(self.path.encode())
 
-    do_POST = do_GET
+    do_POST = do_CONNECT = do_GET
 
     def log_message(self, *_):
         pass
@@ -106,6 +107,37 @@ class Alerts(Usage):
         self.assertNotIn("No alert begins", self.said(0, "alerts", "quiet", "off"))
         self.assertRegex(self.said(0, "alerts", "off", "heartbeat"), "Alerts go to Alertmanager.\nNo heartbeat")
         self.assertIn("Alerts are off", self.said(0, "alerts", "off"))
+
+    def test_each_receiver_gets_its_own_fields(self):
+        self.serve()
+        for path, options, fields in [("/v1/spaces/A/messages", [], {"text"}), ("/services/T/B/x", [], {"text", "mrkdwn", "unfurl_links"}),
+                                      ("/ops/", ["--format", "alertmanager"], {"labels", "annotations", "endsAt"})]:
+            self.set_webhook(self.receiver.url(path), *options)
+            self.said(0, "alerts", "test")
+            asked, _, body = self.receiver.requests[-1]
+            self.assertEqual(set(json.loads(body.strip(b"[]"))), fields)
+        self.assertEqual(asked, "/ops/api/v2/alerts")
+
+    def test_only_alerts_use_the_proxy_and_all_nodes_keep_a_pause(self):
+        """The receiver stands for the proxy."""
+        plain, proxy = self.box.environment, self.receiver.url("", "ann:word@")
+        self.box.environment = plain | {"http_proxy": proxy, "https_proxy": proxy, "no_proxy": ""}
+        n1, n2 = self.cluster("--replicas", 2, size=2)
+        self.box.environment = plain
+        plain["RINGCTL_URL"] = n1.url
+        self.receiver.status = 403
+        self.set_webhook(f"https://chat.invalid/{SECRET}")
+        self.assertIn("through the proxy", self.said(1, "alerts", "test"))
+        self.receiver.status, self.receiver.retry_after = 429, "600"
+        self.set_webhook(f"http://chat.invalid/{SECRET}")
+        self.assertIn("too many requests", self.said(1, "alerts", "test"))
+        n1.api("alerts/test", "POST")  # follows the write of the pause
+        self.assertIn("asked for a pause", self.said(1, "alerts", "test", "--url", n2.url))
+        self.receiver.status = 200
+        self.set_webhook("http://chat.invalid/other")
+        self.said(0, "alerts", "test", "--url", n2.url)
+        self.assertEqual([path for path, _, _ in self.receiver.requests],
+                         ["chat.invalid:443", f"http://chat.invalid/{SECRET}", "http://chat.invalid/other"])
 
     def test_a_backup_brings_the_alerts_into_a_new_cluster(self):
         self.box.use_tls()

@@ -3,6 +3,7 @@
 #include "nodecore/base/json_document.h"
 #include "nodecore/base/utc.h"
 #include "nodecore/server/alerts/alert_file.h"
+#include "nodecore/server/alerts/alert_proxy.h"
 #include "nodecore/server/alerts/alert_sender.h"
 
 #include <QFile>
@@ -46,7 +47,11 @@ AlertSettings settingsFor(AlertFormat format)
 class Rig final : private Log {
 public:
     explicit Rig(const AlertMemory& memory = {.settings = settingsFor(AlertFormat::Slack)})
-        : sender({.cluster = u"shop"_s, .node = u"n1"_s}, memory, std::make_unique<Receiver>(*this), *this)
+        : sender({.cluster = u"shop"_s, .node = u"n1"_s}, memory,
+                 {.transport = std::make_unique<Receiver>(*this),
+                  .log = *this,
+                  .time = [this] { return wallTime(); },
+                  .sharePause = [this](const QUrl&, const QDateTime& until) { sharedPause = until; }})
     {}
 
     // Runs rounds of five seconds, and returns the bodies that the webhook has accepted meanwhile.
@@ -76,6 +81,9 @@ public:
     bool leads = true;
     bool speaksForCluster = true;
     QString problem; // of the webhook
+    std::chrono::seconds pause{0};
+    QDateTime sharedPause;
+    qint64 receiverIsAhead = 0; // in seconds
     int attempts = 0;
     int heartbeats = 0;
     QStringList log;
@@ -99,8 +107,10 @@ private:
         ++(isHeartbeat ? heartbeats : attempts);
         if (!isHeartbeat && problem.isEmpty())
             m_bodies.append(request.body);
+        const AlertOutcome outcome{
+            .problem = problem, .pause = pause, .receiversTime = wallTime().addSecs(receiverIsAhead)};
         m_answers.emplace_back(
-            [done = std::move(done), said = isHeartbeat ? QString() : problem] { done(said); });
+            [done = std::move(done), said = isHeartbeat ? AlertOutcome() : outcome] { done(said); });
     }
     void write(const LogEntry& entry) override { log.append(lineOf(entry)); }
 
@@ -109,8 +119,8 @@ private:
     std::vector<std::function<void()>> m_answers;
 };
 
-// "disk_full db1 warning", with " ended" for an entry with an end.
-QStringList entriesIn(const QByteArray& body)
+// "disk_full db1 warning", with " ended" for an entry whose end is not after `time`.
+QStringList entriesIn(const QByteArray& body, const QDateTime& time)
 {
     QStringList entries;
     for (const auto& each : documentFrom(body).array()) {
@@ -118,7 +128,9 @@ QStringList entriesIn(const QByteArray& body)
         const QJsonValue labels = entry["labels"_L1];
         entries.append(u"%1 %2 %3"_s.arg(labels["code"_L1].toString(), labels["subject"_L1].toString(),
                                          labels["severity"_L1].toString()) +
-                       (entry.contains("endsAt"_L1) ? u" ended"_s : QString()));
+                       (QDateTime::fromString(entry["endsAt"_L1].toString(), Qt::ISODate) <= time
+                            ? u" ended"_s
+                            : QString()));
     }
     return entries;
 }
@@ -285,6 +297,93 @@ private Q_SLOTS:
         QCOMPARE(rig.heartbeats, heartbeats + 1);
     }
 
+    void aPauseHoldsAlsoForTheNextLeader()
+    {
+        Rig first;
+        first.problem = u"too many"_s;
+        first.pause = 10min;
+        first.run(10min, {full(u"db1"_s)});
+        QCOMPARE(first.attempts, 1);
+
+        AlertSettings settings = settingsFor(AlertFormat::Slack);
+        settings.pauses.webhook = first.sharedPause;
+        Rig next({.settings = settings});
+        next.leads = false;
+        next.run(5min, {full(u"db1"_s)});
+        next.leads = true;
+        QCOMPARE(next.headlines(350s, {full(u"db1"_s)}), none);
+        QCOMPARE(next.headlines(5s, {full(u"db1"_s)}), {u"Warning in shop: db1 full"_s});
+
+        settings.pauses.webhook = next.wallTime().addDays(1); // by a wrong clock
+        next.sender.setSettings(settings);
+        QCOMPARE(next.headlines(1min), {u"Ended in shop: db1 full"_s});
+    }
+
+    void aPauseIsSecondsOrADateAndIsBounded()
+    {
+        for (const auto& [field, seconds] : {std::pair{"30", 30},
+                                             {"0.5", 1},
+                                             {"99999999999999999999999", 3600},
+                                             {"-5", 0},
+                                             {"nan", 0},
+                                             {"soon", 0},
+                                             {"Sat, 09 Jan 2027 12:02:00 GMT", 120},
+                                             {"Saturday, 09-Jan-27 12:02:00 GMT", 120},
+                                             {"Sat Jan  9 12:02:00 2027", 120},
+                                             {"Fri, 08 Jan 2027 12:02:00 GMT", 0}}) {
+            const AlertAnswer answer{
+                .status = 429, .retryAfter = field, .date = "Sat, 09 Jan 2027 12:00:00 GMT"};
+            QVERIFY2(alertOutcomeOf(answer, {}, {}).pause.count() == seconds, field);
+        }
+    }
+
+    void aRefusalNamesItsCause()
+    {
+        for (const auto& [status, path, body, cause] :
+             {std::tuple{200, "/secret", "OK", ""},
+              {200, "/api/push/secret", R"({"ok":true})", ""},
+              {200, "/secret", "OK (not found)", "know this check"},
+              {200, "/secret", "OK (rate limited)", "too many"},
+              {200, "/api/push/secret", R"({"ok":false,"msg":"secret"})", "refuses"},
+              {404, "/api/push/secret", "", "paused"},
+              {400, "/api/webhooks/1/secret", "", "/slack"},
+              {410, "/services/secret", "channel_is_archived", "archived"},
+              {404, "/secret/api/v2/alerts", "", "another path"},
+              {418, "/secret", "secret", "418"}}) {
+            const QString problem = alertOutcomeOf({.status = status, .body = body},
+                                                   QUrl(u"https://x.invalid"_s + QLatin1StringView(path)), {})
+                                        .problem;
+            QVERIFY2(problem.isEmpty() == (*cause == 0) && problem.contains(QLatin1StringView(cause)) &&
+                         !problem.contains(u"secret"),
+                     cause);
+        }
+    }
+
+    void theProxyIsThatOfTheProcessOrElseOfTheServer()
+    {
+        const QByteArray file =
+            "#https_proxy=old\nexport HTTPS_PROXY=\"http://u:p%40@file:3128/\"\nhttp_proxy=file\n"
+            "no_proxy='.corp, a.invalid:8443,10.0.0.0/8,[fd00::1]'\n";
+        QProcessEnvironment process;
+        process.insert(u"HTTP_PROXY"_s, u"process:8080"_s);
+        for (const auto& [url, proxy] : {std::pair{"https://a.invalid", "file"},
+                                         {"http://a.invalid", "process"},
+                                         {"https://a.invalid:8443", ""},
+                                         {"https://am.corp", ""},
+                                         {"https://amcorp", "file"},
+                                         {"http://10.1.2.3", ""},
+                                         {"http://11.1.2.3", "process"},
+                                         {"http://[fd00::1]", ""},
+                                         {"http://localhost:9093", ""}})
+            QVERIFY2(alertProxyFor(QUrl(QLatin1StringView(url)), process, file).hostName() ==
+                         QLatin1StringView(proxy),
+                     url);
+        const QUrl url(u"https://a.invalid"_s);
+        QCOMPARE(alertProxyFor(url, process, file).password(), u"p@"_s);
+        process.insert(u"https_proxy"_s, QString());
+        QCOMPARE(alertProxyFor(url, process, file).type(), QNetworkProxy::NoProxy);
+    }
+
     void theQueueAndAMessageAreBounded()
     {
         Rig rig;
@@ -301,14 +400,16 @@ private Q_SLOTS:
     void alertmanagerGetsRepeatsAndAnEndForEachSetOfLabels()
     {
         Rig rig({.settings = settingsFor(AlertFormat::Alertmanager)});
+        rig.receiverIsAhead = 900;
         const QByteArrayList bodies = rig.run(5min, {dead({u"db4"_s})});
         QCOMPARE(bodies.size(), 5);
-        QCOMPARE(entriesIn(bodies.last()), {u"server_down db4 warning"_s});
+        QCOMPARE(entriesIn(bodies.last(), rig.wallTime().addSecs(900 + 200)), {u"server_down db4 warning"_s});
         Finding worse = dead({u"db4"_s});
         worse.severity = FindingSeverity::Critical;
-        QCOMPARE(entriesIn(rig.run(5s, {worse}).value(0)),
+        const QDateTime time = rig.wallTime();
+        QCOMPARE(entriesIn(rig.run(5s, {worse}).value(0), time),
                  (QStringList{u"server_down db4 warning ended"_s, u"server_down db4 critical"_s}));
-        QCOMPARE(entriesIn(rig.run(5min).value(0)), {u"server_down db4 critical ended"_s});
+        QCOMPARE(entriesIn(rig.run(5min).value(0), time.addSecs(60)), {u"server_down db4 critical ended"_s});
         QCOMPARE(rig.run(1h).size(), 0);
     }
 
