@@ -27,6 +27,8 @@ Result<RedisImport> redisImportOf(const Invocation& in, OnConflict onConflict)
         return std::unexpected(source.error());
     if (source->password.isEmpty())
         source->password = qgetenv("REDISCLI_AUTH");
+    source->master = in.value(u"source-master"_s).toUtf8();
+    source->sentinelPassword = qgetenv("REDIS_SENTINEL_AUTH");
     source->tls = {.authority = in.value(u"source-ca"_s),
                    .certificate = in.value(u"source-cert"_s),
                    .key = in.value(u"source-key"_s)};
@@ -132,6 +134,7 @@ private:
                    {u"outdated"_s, m_job.outdated()},
                    {u"left"_s, failures},
                    {u"lacking_commands"_s, lacking},
+                   {u"transactions"_s, m_job.facts().transactions},
                    {u"dry_run"_s, m_job.options().isDryRun},
                    {u"seconds"_s, m_run.seconds()},
                    {u"warnings"_s, QJsonArray::fromStringList(report.warnings)},
@@ -184,13 +187,15 @@ private:
 
 QList<QCommandLineOption> redisImportOptions()
 {
-    return {{u"prefix"_s, u"From Redis: only keys that begin with P."_s, u"P"_s},
-            {u"verify"_s, u"From Redis: write nothing, and name the keys that differ (exit code 6)."_s},
-            {u"prune"_s, u"From Redis: also delete the keys that the server does not have."_s},
-            yesOption(u"With --prune: do not ask for confirmation."_s),
-            {u"source-ca"_s, u"From Redis with TLS: the authority of the server's certificate."_s, u"FILE"_s},
-            {u"source-cert"_s, u"From Redis with TLS: a certificate for the server to check."_s, u"FILE"_s},
-            {u"source-key"_s, u"The key of --source-cert."_s, u"FILE"_s}};
+    return {
+        {u"prefix"_s, u"From Redis: only keys that begin with P."_s, u"P"_s},
+        {u"verify"_s, u"From Redis: write nothing, and name the keys that differ (exit code 6)."_s},
+        {u"prune"_s, u"From Redis: also delete the keys that the server does not have."_s},
+        yesOption(u"With --prune: do not ask for confirmation."_s),
+        {u"source-master"_s, u"From a Redis Sentinel with several masters: the one to import."_s, u"NAME"_s},
+        {u"source-ca"_s, u"From Redis with TLS: the authority of the server's certificate."_s, u"FILE"_s},
+        {u"source-cert"_s, u"From Redis with TLS: a certificate for the server to check."_s, u"FILE"_s},
+        {u"source-key"_s, u"The key of --source-cert."_s, u"FILE"_s}};
 }
 
 ExitCode importFromRedis(const Invocation& in, OnConflict onConflict, BulkOptions options)

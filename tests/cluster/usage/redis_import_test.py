@@ -175,6 +175,47 @@ class RedisImport(Usage):
         for mode in "--yes", "--dry-run":
             self.assertIn("lost its master", self.said(6, "import", self.url, "--prune", mode))
 
+    def test_the_dry_run_names_the_subcommands_that_a_node_refuses(self):
+        ours, theirs = Resp(self.box, self.cluster("--replicas", 1, size=1)[0].redis), self.start_redis()
+        refused = set()
+        for line in ("client getname,client id,client setname a,client info,client no-evict on,client tracking on,command count,"
+                     "command info get,command list,config get save,config set timeout 0,memory usage k,script exists a,"
+                     "script flush,script load return,script debug no").split(","):
+            theirs(*line.split())
+            if str(ours(*line.split())).startswith("-"):
+                refused.add(" ".join(line.split()[:2]))
+        self.assertIn("client tracking", refused)
+        self.assertNotIn("--redis-multi", self.said(0, "import", self.url, "--dry-run"))
+        theirs.pipeline([("MULTI",), ("SET", "a", 1), ("SET", "b", 2), ("EXEC",)])
+        report = self.report(0, self.url, "--dry-run")
+        self.assertEqual((set(report["lacking_commands"]), report["transactions"]), (refused, 1))
+        self.assertIn("--redis-multi", report["warnings"][1])
+
+    def test_a_sentinel_names_the_master_and_its_commands_are_not_the_applications(self):
+        self.cluster("--replicas", 1, size=1)
+        theirs, port = self.start_redis("--requirepass", "word"), self.box.free_port()
+        theirs.pipeline([("AUTH", "word"), ("SELECT", 1), ("SET", "k", "v")])
+        settings = self.save("sentinel.conf", f"bind {self.box.host}\nport {port}\nprotected-mode no\n"
+                             "sentinel monitor shop %s %d 1\nsentinel auth-pass shop word\n" % self.address)
+        self.box.spawn(["redis-server", settings, "--sentinel"], self.box.folder / "sentinel.log")
+        wait_for("Sentinel watches", lambda: b"cmdstat_publish" in theirs("INFO", "commandstats"))
+        sentinel, url = Resp(self.box, (self.box.host, port)), f"redis://:word@{self.box.host}:{port}/1"
+        theirs.pipeline([("MULTI",), ("SLAVEOF", "NO", "ONE"), ("CLIENT", "KILL", "TYPE", "normal"), ("EXEC",)])  # as in a failover
+        for address in url, self.url + "/1":
+            report = self.report(0, address, "--dry-run", REDISCLI_AUTH="word")
+            self.assertEqual((report["imported"], report["lacking_commands"], report["transactions"]), (1, {}, 0))
+        self.assertIn("is no Sentinel", self.said(1, "import", self.url, "--source-master", "shop"))
+
+        theirs("SUBSCRIBE", "news")
+        sentinel("SENTINEL", "MONITOR", "gone", self.box.host, self.box.free_port(), 1)
+        for choice in [], ["--source-master", "other"]:
+            self.assertIn("(--source-master): gone, shop.", self.said(1, "import", url, *choice))
+        self.assertIn("the master that the Sentinel", self.said(1, "import", url, "--source-master", "gone"))
+        sentinel("ACL", "SETUSER", "default", "resetpass", ">own")
+        self.assertIn("REDIS_SENTINEL_AUTH", self.said(1, "import", url, "--source-master", "shop"))
+        report = self.report(0, url, "--source-master", "shop", REDIS_SENTINEL_AUTH="own")
+        self.assertEqual((report["imported"], set(report["lacking_commands"])), (1, {"publish", "subscribe"}))
+
     def test_verify_while_a_node_is_away(self):
         nodes, theirs = self.cluster(), self.start_redis()
         theirs.pipeline([("SET", number, "v") for number in range(1000)])

@@ -30,7 +30,7 @@ RedisPrompt::RedisPrompt(ClusterSource& source, std::function<QList<QUrl>()> nod
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Import from Redis"));
-    resize(680, 580);
+    resize(680, 640);
     m_details->setObjectName(u"redisDetails"_s);
     m_details->setAccessibleName(tr("What cannot come along"));
     m_details->setPlaceholderText(
@@ -78,7 +78,12 @@ QFormLayout* RedisPrompt::makeForm()
     m_address = addField(form, tr("Address"), u"redisAddress"_s,
                          tr("redis://HOST:6379/0, or rediss://USER@HOST with TLS"));
     m_password = addField(form, tr("Password"), u"redisPassword"_s, tr("none"));
-    m_password->setEchoMode(QLineEdit::Password);
+    m_master = addField(form, tr("Sentinel's master"), u"redisMaster"_s,
+                        tr("its name, if the address is a Sentinel with several"));
+    m_sentinelPassword =
+        addField(form, tr("Sentinel's password"), u"redisSentinelPassword"_s, tr("none, or the same"));
+    for (QLineEdit* secret : {m_password, m_sentinelPassword})
+        secret->setEchoMode(QLineEdit::Password);
     m_authority = addField(form, tr("Trusted authority"), u"redisAuthority"_s,
                            tr("a file; empty: the authorities that this machine trusts"));
     m_certificate = addField(form, tr("Your certificate"), u"redisCertificate"_s,
@@ -94,6 +99,8 @@ Result<RedisImport> RedisPrompt::request() const
         .transform([this](RedisAddress source) {
             if (!m_password->text().isEmpty())
                 source.password = m_password->text().toUtf8();
+            source.master = m_master->text().trimmed().toUtf8();
+            source.sentinelPassword = m_sentinelPassword->text().toUtf8();
             if (source.usesTls)
                 source.tls = {
                     .authority = m_authority->text(), .certificate = m_certificate->text(), .key = {}};
@@ -101,13 +108,14 @@ Result<RedisImport> RedisPrompt::request() const
         });
 }
 
-// The password stays out: ringctl takes it from REDISCLI_AUTH.
+// The passwords stay out: ringctl takes them from its environment.
 QStringList RedisPrompt::arguments() const
 {
     const RedisImport asked = request().value_or(RedisImport{.source = {.host = u"HOST"_s}});
     QStringList words{u"import"_s, asked.source.text(), u"--keep-going"_s};
     for (const auto& [option, value] : {std::pair{u"--source-ca="_s, asked.source.tls.authority},
                                         {u"--source-cert="_s, asked.source.tls.certificate},
+                                        {u"--source-master="_s, m_master->text().trimmed()},
                                         {u"--prefix="_s, m_prefix->text()}}) {
         if (!value.isEmpty())
             words.append(option + value);

@@ -41,6 +41,8 @@ private:
     QFormLayout* m_form = nullptr;
     QLineEdit* m_address = nullptr;
     QLineEdit* m_password = nullptr;
+    QLineEdit* m_master = nullptr;
+    QLineEdit* m_sentinelPassword = nullptr;
     QLineEdit* m_authority = nullptr;
     QLineEdit* m_certificate = nullptr;
     QLineEdit* m_prefix = nullptr;

@@ -15,6 +15,9 @@ struct RedisAddress {
     QByteArray password = {};
     bool usesTls = false;
     CredentialFiles tls = {};
+    // For the address of a Sentinel. Its master is reached with the other fields.
+    QByteArray master = {};           // empty: the only one
+    QByteArray sentinelPassword = {}; // empty: the user and password above, or none
 
     // True if the text begins like an address, and so names no file.
     static bool isMeantBy(const QString& text);

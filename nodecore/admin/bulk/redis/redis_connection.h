@@ -4,6 +4,7 @@
 // Once the server has answered, a lost connection is made again, and the unanswered commands are repeated.
 // That needs the same run of the server: a new one may have lost its data, and takes no old cursor of SCAN.
 // The password is sent over TLS only after the server's certificate was verified.
+// A Sentinel is asked once for its master, which then is the server.
 #pragma once
 
 #include "nodecore/admin/bulk/redis/redis_address.h"
@@ -47,14 +48,24 @@ private:
         Done done;
     };
 
+    // What the server has said on this connection before its INFO.
+    struct Greeting {
+        QByteArray refusal = {}; // the first
+        bool lacksDbsize = false;
+        qint64 sentinels = 0;
+    };
+
     void greet();
-    void greetWith(const QList<QByteArrayView>& command);
-    void takeGreeting(const RedisReply& reply);
+    void greetWith(const QList<QByteArrayView>& command, Done done);
+    void takeMasters(const RedisReply& masters);
+    void takeInfo(const RedisReply& info);
+    void loseForRefusal();
     void readReplies();
     void lose(const QString& why, bool mayPass);
     void dropSocket();
 
-    const RedisAddress m_address;
+    RedisAddress m_address;
+    QString m_sentinel; // the address of the Sentinel that has named m_address; may be empty
     Retries& m_retries;
     Backoff m_backoff;
     QTcpSocket* m_socket = nullptr; // a child
@@ -63,7 +74,8 @@ private:
     std::deque<Call> m_calls; // unanswered
     QTimer m_silence;
     std::optional<QByteArray> m_runId; // of the first connection
-    int m_greetings = 0;               // unanswered
+    std::deque<Done> m_greetings;      // unanswered
+    Greeting m_greeting;
     bool m_isOpen = false;
     bool m_hasAnswered = false; // so its address is right, and it is worth waiting for
     bool m_isHeld = false;

@@ -18,10 +18,19 @@ constexpr QByteArrayView servedCommands =
     "psetex pttl quit readonly readwrite ring.get ring.placement ring.set role sadd scan scard script "
     "select sentinel set setex setnx setrange sismember smembers smismember spop srandmember srem sscan "
     "strlen time touch ttl type unlink unwatch watch ";
-// Of replication, persistence and monitoring, which move to Ringmaster's own tools, and of the import.
+// Of the served commands that have subcommands. A test compares them with a node's answers.
+constexpr QByteArrayView servedSubcommands =
+    " client|getname client|id client|setinfo client|setname command|count command|info config|get "
+    "memory|usage script|exists script|flush script|load ";
+// Of replication, Sentinel, persistence and monitoring, which move to Ringmaster's own tools, of redis-cli,
+// and of the import.
 constexpr QByteArrayView operatorsCommands =
-    " acl bgrewriteaof bgsave cluster debug failover httl lastsave latency module monitor psync replconf "
-    "replicaof save shutdown slaveof slowlog sync ";
+    " acl bgrewriteaof bgsave client|kill client|list client|pause client|unpause cluster command|docs "
+    "config|resetstat config|rewrite debug failover httl lastsave latency memory|doctor memory|malloc-stats "
+    "memory|purge memory|stats module monitor psync pubsub|numsub replconf replicaof restore-asking save "
+    "script|kill shutdown slaveof slowlog sync ";
+
+using InfoCounts = QMap<QByteArray, qint64>; // by name
 
 bool isAmong(QByteArrayView names, QByteArrayView name)
 {
@@ -38,6 +47,41 @@ qint64 countIn(const QByteArray& fields, const QByteArray& name)
     return 0;
 }
 
+// Each Sentinel subscribes to one channel, and publishes there every two seconds. A replica also gets what is
+// published on its master. To change a server's role, a Sentinel sends a transaction that kills clients.
+void removeSentinelsCalls(InfoCounts& calls, const InfoCounts& figures, qint64 sentinels)
+{
+    calls["exec"] -= std::min(calls.value("slaveof") + calls.value("replicaof"), calls.value("client|kill"));
+    if (sentinels <= 0)
+        return;
+    constexpr qint64 spareSeconds = 10;
+    if (calls.value("publish") / sentinels <= figures.value("uptime_in_seconds") + spareSeconds &&
+        figures.value("pubsub_channels") <= 1 && figures.value("pubsub_patterns") == 0) {
+        calls.remove("publish");
+        calls.remove("subscribe");
+    }
+}
+
+// calls: by names such as "get" and "client|id". A command that is lacking as a whole is named once.
+QList<RedisServerFacts::Command> lackingAmong(const InfoCounts& calls)
+{
+    InfoCounts lacking;
+    for (const auto& [name, count] : calls.asKeyValueRange()) {
+        const QByteArray command = name.split('|').first();
+        if (count <= 0 || isAmong(operatorsCommands, command) || isAmong(operatorsCommands, name))
+            continue;
+        if (!isAmong(servedCommands, command))
+            lacking[command] += count;
+        else if (name != command && !name.endsWith("|help") && !isAmong(servedSubcommands, name))
+            lacking[QByteArray(name).replace('|', ' ')] += count;
+    }
+    QList<RedisServerFacts::Command> commands;
+    for (const auto& [name, count] : lacking.asKeyValueRange())
+        commands.append({name, count});
+    std::ranges::stable_sort(commands, std::greater(), &RedisServerFacts::Command::calls);
+    return commands;
+}
+
 } // namespace
 
 QByteArrayList servedRedisCommands()
@@ -45,11 +89,12 @@ QByteArrayList servedRedisCommands()
     return servedCommands.trimmed().toByteArray().split(' ');
 }
 
-RedisServerFacts RedisServerFacts::from(const QByteArray& info)
+RedisServerFacts RedisServerFacts::from(const QByteArray& info, qint64 sentinels)
 {
     constexpr QByteArrayView commandPrefix = "cmdstat_";
     RedisServerFacts facts{.answersInfo = !info.isEmpty()};
-    QMap<QByteArray, qint64> lacking;
+    InfoCounts calls;
+    InfoCounts figures;
     for (const QByteArray& line : info.split('\n')) {
         const QByteArray name = line.left(line.indexOf(':'));
         const QByteArray value = line.mid(name.size() + 1).trimmed();
@@ -59,8 +104,7 @@ RedisServerFacts RedisServerFacts::from(const QByteArray& info)
             facts.runId = value;
         } else if (name == "master_link_status") {
             facts.isCutOffReplica = value != "up";
-        } else if (name == "evicted_keys") {
-            facts.evictedKeys = value.toLongLong();
+            facts.isReplica = true;
         } else if (name == "cluster_enabled") {
             facts.isShard = value == "1";
         } else if (name.startsWith("db") && isDatabase) {
@@ -68,16 +112,15 @@ RedisServerFacts RedisServerFacts::from(const QByteArray& info)
             facts.fieldTtls[database] =
                 countIn(value, "subexpiry") + countIn(value, "keys_with_volatile_items");
         } else if (name.startsWith(commandPrefix)) {
-            const QByteArray command = name.mid(commandPrefix.size()).split('|').first().toLower();
-            if (!isAmong(servedCommands, command) && !isAmong(operatorsCommands, command))
-                lacking[command] += countIn(value, "calls");
+            calls[name.mid(commandPrefix.size()).toLower()] = countIn(value, "calls");
+        } else {
+            figures[name] = value.toLongLong();
         }
     }
-    for (auto command = lacking.cbegin(); command != lacking.cend(); ++command) {
-        if (command.value() > 0)
-            facts.lackingCommands.append({command.key(), command.value()});
-    }
-    std::ranges::stable_sort(facts.lackingCommands, std::greater(), &Command::calls);
+    removeSentinelsCalls(calls, figures, sentinels);
+    facts.evictedKeys = figures.value("evicted_keys");
+    facts.lackingCommands = lackingAmong(calls);
+    facts.transactions = std::max<qint64>(calls.value("exec"), 0);
     return facts;
 }
 
@@ -91,6 +134,10 @@ QStringList RedisServerFacts::warningsFor(int database) const
         sentences.append(
             u"Since its start, the server has run commands that Ringmaster lacks (with the number of calls): %1."_s
                 .arg(commands.join(u", "_s)));
+    if (transactions > 0)
+        sentences.append(
+            u"The server has run transactions (%1), and does not tell their keys. Ringmaster refuses a transaction on several keys, unless the nodes have --redis-multi key-by-key, which is not atomic."_s
+                .arg(transactions));
     if (!answersInfo)
         sentences.append(
             u"The server does not answer INFO, so its commands and its other databases are unknown."_s);

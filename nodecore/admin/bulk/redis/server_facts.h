@@ -21,10 +21,13 @@ struct RedisServerFacts {
     QMap<int, qint64> keys = {};      // by database
     QMap<int, qint64> fieldTtls = {}; // hashes with them, by database
     bool answersInfo = false;
-    QList<Command> lackingCommands = {}; // that its clients have sent; the most frequent first
+    bool isReplica = false;
+    QList<Command> lackingCommands = {}; // that applications have sent; the most frequent first
+    qint64 transactions = 0;             // of applications
 
     // info: the reply to INFO ALL; empty if the server has refused that.
-    static RedisServerFacts from(const QByteArray& info);
+    // sentinels: how many watch the server.
+    static RedisServerFacts from(const QByteArray& info, qint64 sentinels = 0);
     // Sentences about what an import of this database does not bring along.
     QStringList warningsFor(int database) const;
 };
