@@ -116,7 +116,7 @@ QList<Command> listCommands()
         rangeCommand(),
         {u"import"_s, u"FILE"_s, 1,
          u"Import keys from a file (- for standard input), or from redis://HOST/DB."_s,
-         u"Reads CSV, TSV, xlsx, JSON lines such as {\"key\": ..., \"value\": ...}, JSON arrays and maps, and the exports of DynamoDB, Consul and etcd, also with gzip. Detects the separator and the header, and says what it converts or leaves out. If the file is ambiguous, it writes nothing and names the option that decides (exit code 2). Writes that do not reach a quorum are retried.\nFrom a running Redis or Valkey (rediss:// with TLS), it copies strings, hashes and sets with their TTLs, and names each key that it leaves out (exit code 1). A second run writes only what has changed. The password stands in the address, or in REDISCLI_AUTH."_s,
+         u"Reads CSV, TSV, xlsx, JSON lines such as {\"key\": ..., \"value\": ...}, JSON arrays and maps, and the exports of DynamoDB, Consul and etcd, also with gzip. Detects the separator and the header, and says what it converts or leaves out. If the file is ambiguous, it writes nothing and names the option that decides (exit code 2). Writes that do not reach a quorum are retried.\nFrom a running Redis or Valkey (rediss:// with TLS), it copies strings, hashes and sets with their TTLs, and names each key that it leaves out (exit code 1). A second run writes only what has changed. The password stands in the address, or in REDISCLI_AUTH. A Sentinel is asked for its master; its own password stands in REDIS_SENTINEL_AUTH."_s,
          readingOptions() + redisImportOptions() +
              QList<QCommandLineOption>{
                  {u"dry-run"_s,
