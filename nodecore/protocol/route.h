@@ -24,6 +24,7 @@ inline constexpr QLatin1StringView changes("/api/v1/changes");
 // The cluster
 inline constexpr QLatin1StringView findings("/api/v1/findings");
 inline constexpr QLatin1StringView findingsHistory("/api/v1/findings/history");
+inline constexpr QLatin1StringView dismissedFinding("/api/v1/findings/dismissed/{code}");
 inline constexpr QLatin1StringView members("/api/v1/members");
 inline constexpr QLatin1StringView ring("/api/v1/ring");
 inline constexpr QLatin1StringView events("/api/v1/events");
@@ -54,6 +55,7 @@ inline constexpr QLatin1StringView metrics("/metrics");
 inline constexpr QLatin1StringView openApi("/openapi.json");
 inline constexpr QLatin1StringView stats("/api/v1/stats");
 inline constexpr QLatin1StringView report("/api/v1/report");
+inline constexpr QLatin1StringView probe("/api/v1/probe");
 inline constexpr QLatin1StringView log("/api/v1/log");
 inline constexpr QLatin1StringView traces("/api/v1/traces");
 inline constexpr QLatin1StringView trace("/api/v1/traces/{id}");

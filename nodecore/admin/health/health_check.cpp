@@ -93,6 +93,7 @@ std::optional<ManagerFacts> managerFactsOf(const ManagerView& view)
     }
     facts.isOnServers = true;
     facts.holdsAuthority = view.holdsAuthority;
+    facts.isAuthoritySaved = view.isAuthoritySaved;
     facts.loginExpires = view.loginExpires;
     facts.isJobRunning = std::ranges::any_of(view.servers, &ServerStatus::isLocked);
     facts.unfinishedJob = record.unfinished ? titleOf(*record.unfinished) : QString();

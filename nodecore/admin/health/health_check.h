@@ -18,6 +18,7 @@ struct ManagerView {
     std::optional<ClusterRecord> record = {}; // of a cluster on servers
     QList<ServerStatus> servers = {};         // of that cluster
     bool holdsAuthority = false;
+    bool isAuthoritySaved = false;
     QDateTime loginExpires = {};
     QList<ProcessStatus> localProcesses = {}; // of a cluster on this machine
 };

@@ -33,6 +33,9 @@ constexpr auto remedyWays = std::to_array<RemedyWay>({
     {RemedyAction::BackUp, JobKind::BackUp, "cluster schedule --now", "Back up now"},
     {RemedyAction::Schedule, JobKind::Schedule, "cluster schedule --when 03:00", "Schedule backups"},
     {RemedyAction::RaiseReplicas, std::nullopt, "cluster set --replicas 3", "Keep three copies"},
+    {RemedyAction::Finalize, std::nullopt, "cluster finalize", "Finalize"},
+    {RemedyAction::SetAlerts, std::nullopt, "alerts set --webhook-file FILE", "Set alerts"},
+    {RemedyAction::SaveAuthority, std::nullopt, "cluster save-authority FOLDER", "Save the authority"},
 });
 
 std::optional<RemedyWay> wayOf(const Remedy& remedy)

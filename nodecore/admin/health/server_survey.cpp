@@ -44,8 +44,10 @@ ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterReco
     });
     const QList<CertificateInfo> login =
         certificatesInFile(loginFilesIn(folder).certificate).value_or(QList<CertificateInfo>());
-    ManagerView view{
-        .record = record, .holdsAuthority = holdsAuthority(folder), .loginExpires = login.value(0).expires};
+    ManagerView view{.record = record,
+                     .holdsAuthority = holdsAuthority(folder),
+                     .isAuthoritySaved = isAuthoritySaved(folder),
+                     .loginExpires = login.value(0).expires};
     for (const QString& server : record.servers())
         view.servers.append(statusOf(found.value(server), record));
     return view;

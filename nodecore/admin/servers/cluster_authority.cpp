@@ -161,7 +161,22 @@ std::optional<QByteArray> ClusterAuthority::keyIn(const QString& source) const
 
 Result<void> ClusterAuthority::keepKey(const QByteArray& key) const
 {
-    return store().and_then([&] { return writeSecret(path(u"ca.key"_s), key); });
+    return store().and_then([&] { return writeSecret(path(u"ca.key"_s), key); }).and_then([&] {
+        return noteSaved();
+    });
+}
+
+// The note is the certificate of the saved key, so it does not count for a new authority.
+bool ClusterAuthority::isSaved() const
+{
+    return fittingKeyIn(path(u"ca.key"_s),
+                        QString::fromUtf8(readPemFile(path(u"ca.saved"_s)).value_or(QByteArray())))
+        .has_value();
+}
+
+Result<void> ClusterAuthority::noteSaved() const
+{
+    return writeDurably(path(u"ca.saved"_s), m_record.authority.toUtf8());
 }
 
 Result<void> ClusterAuthority::borrow(const CertifiedKey& node) const

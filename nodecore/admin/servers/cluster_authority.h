@@ -36,6 +36,9 @@ public:
 
     // Returns the key in the folder `source` if it is that of the record's first authority.
     std::optional<QByteArray> keyIn(const QString& source) const;
+    // This machine knows of a copy of the key elsewhere: it has saved one, or has got the key from one.
+    bool isSaved() const;
+    [[nodiscard]] Result<void> noteSaved() const;
     [[nodiscard]] Result<void> keepKey(const QByteArray& key) const;
     // For a machine without the authority's key: it signs in as this node.
     [[nodiscard]] Result<void> borrow(const CertifiedKey& node) const;

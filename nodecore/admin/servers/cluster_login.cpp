@@ -36,6 +36,12 @@ bool holdsAuthority(const QString& folder)
     return record && ClusterAuthority(folder, *record).checkKey();
 }
 
+bool isAuthoritySaved(const QString& folder)
+{
+    Result<ClusterRecord> record = ClusterRecord::read(folder);
+    return record && ClusterAuthority(folder, *record).isSaved();
+}
+
 Result<void> saveAuthority(const QString& folder, const QString& target)
 {
     Result<ClusterRecord> record = ClusterRecord::read(folder);
@@ -48,7 +54,8 @@ Result<void> saveAuthority(const QString& folder, const QString& target)
     return authority.checkKey()
         .and_then([&] { return makeFolder(target); })
         .and_then([&] { return writeSecret(target + u"/ca.key"_s, *authority.keyIn(pkiFolderIn(folder))); })
-        .and_then([&] { return writeDurably(target + u"/ca.crt"_s, record->authority.toUtf8()); });
+        .and_then([&] { return writeDurably(target + u"/ca.crt"_s, record->authority.toUtf8()); })
+        .and_then([&] { return authority.noteSaved(); });
 }
 
 } // namespace ringmaster

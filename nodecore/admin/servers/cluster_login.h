@@ -15,6 +15,7 @@ CredentialFiles loginFilesIn(const QString& folder);
 QString borrowedLoginIn(const QString& folder);
 // False: this machine can neither add nor retire nodes, nor renew certificates.
 bool holdsAuthority(const QString& folder);
+bool isAuthoritySaved(const QString& folder);
 // Copies the authority into a new or empty folder, for JobRequest::authority.
 [[nodiscard]] Result<void> saveAuthority(const QString& folder, const QString& target);
 

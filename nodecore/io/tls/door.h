@@ -34,6 +34,8 @@ struct TlsDoorRules {
     // record, which is slower, but takes no memory while the stream is idle.
     size_t streamsKeepingBuffers = 256;
     StreamMaker makeCarrier = SocketStream::over; // makes the stream that carries the records
+    // Called for a client that stays connected and fails its handshake, unless its key is revoked on purpose.
+    std::function<void(const QHostAddress& client, const QString& why)> refused = {};
 };
 
 class TlsDoor {

@@ -370,6 +370,10 @@ void TlsStream::finishHandshake()
 void TlsStream::refuse(const QString& why)
 {
     const bool isAccepted = SSL_is_server(m_session) == 1;
+    const bool isGone = m_pipe.hasEnded() || m_pipe.isBroken();
+    if (isAccepted && !isGone && m_door->rules().refused &&
+        SSL_get_verify_result(m_session) != X509_V_ERR_CERT_REVOKED)
+        m_door->rules().refused(remoteAddress(), why);
     m_problem = why;
     m_stage = Stage::Refusing;
     if (m_pipe.isPlain())

@@ -77,6 +77,10 @@ void AlertSettings::merge(const AlertSettings& other)
         pauses = other.pauses;
         pauseRevision = other.pauseRevision;
     }
+    if (other.dismissedRevision > dismissedRevision) {
+        dismissed = other.dismissed;
+        dismissedRevision = other.dismissedRevision;
+    }
 }
 
 AlertFormat alertFormatOf(const QUrl& webhook)
@@ -151,6 +155,8 @@ QJsonObject toJson(const AlertSettings& settings)
                        {alert_word::heartbeatUrl, settings.targets.heartbeat.toString(QUrl::FullyEncoded)},
                        {alert_word::revision, settings.revision},
                        {alert_word::quietRevision, settings.quietRevision},
+                       {alert_word::dismissed, settings.dismissed.join(u',')},
+                       {alert_word::dismissedRevision, settings.dismissedRevision},
                        {pauseRevisionField, settings.pauseRevision}};
     setAlertTime(object, webhookPauseField, settings.pauses.webhook);
     setAlertTime(object, heartbeatPauseField, settings.pauses.heartbeat);
@@ -172,7 +178,10 @@ std::optional<AlertSettings> alertSettingsFrom(const QJsonObject& object)
         .quietRevision = from.integerOr(alert_word::quietRevision, 0),
         .pauses = {.webhook = alertTimeFrom(from, webhookPauseField),
                    .heartbeat = alertTimeFrom(from, heartbeatPauseField)},
-        .pauseRevision = from.integerOr(pauseRevisionField, 0)};
+        .pauseRevision = from.integerOr(pauseRevisionField, 0),
+        .dismissed =
+            from.textOr(alert_word::dismissed, maxAlertUrlLength, {}).split(u',', Qt::SkipEmptyParts),
+        .dismissedRevision = from.integerOr(alert_word::dismissedRevision, 0)};
     return from.problem() ? std::nullopt : std::optional(settings);
 }
 

@@ -44,7 +44,7 @@ struct AlertPauses {
     friend bool operator==(const AlertPauses&, const AlertPauses&) = default;
 };
 
-// Each of the three parts counts its changes, so that a silence on one side of a split cannot undo a new URL
+// Each of the four parts counts its changes, so that a silence on one side of a split cannot undo a new URL
 // on the other.
 struct AlertSettings {
     AlertTargets targets = {};
@@ -53,6 +53,8 @@ struct AlertSettings {
     qint64 quietRevision = 0;
     AlertPauses pauses = {};
     qint64 pauseRevision = 0;
+    QStringList dismissed = {}; // codes of findings; sorted
+    qint64 dismissedRevision = 0;
 
     // Takes each part of `other` that has more changes.
     void merge(const AlertSettings& other);

@@ -18,6 +18,7 @@ struct BackupState {
     QStringList lostTimers; // nodes
     QStringList failedBackups;
     QStringList failedCopies;
+    QStringList missingBackups;
 };
 
 BackupState backupStateOf(const Evidence& evidence)
@@ -39,6 +40,11 @@ BackupState backupStateOf(const Evidence& evidence)
     state.failedBackups = evidence.reporting([&state](const NodeReport& report) {
         return report.server && report.server->backup.hasFailed &&
                (report.server->timerSet.isValid() || report.server->backup.ended >= state.lastGood);
+    });
+    // Likewise, what a stand-in has made may be deleted once there is a later backup.
+    state.missingBackups = evidence.reporting([&state](const NodeReport& report) {
+        return report.server && report.server->missingBackup.isValid() && state.intervalSeconds > 0 &&
+               (report.server->timerSet.isValid() || report.server->missingBackup > state.lastGood);
     });
     return state;
 }
@@ -143,6 +149,13 @@ QList<Finding> backupFindings(const Evidence& evidence)
                             u"%1 have left the cluster, and no server makes their backups"_s),
              .effect = age,
              .remedy = {.action = RemedyAction::Start}});
+    if (const QStringList servers = evidence.placesOf(state.missingBackups); !servers.isEmpty())
+        findings.append({.code = FindingCode::BackupMissing,
+                         .subjects = servers,
+                         .title = about(servers, u"The last backup on %1 is gone, or lacks files"_s,
+                                        u"The last backups on %1 are gone, or lack files"_s),
+                         .effect = state.lastGood.isValid() ? age : u"No good backup is known."_s,
+                         .remedy = {.action = RemedyAction::BackUp}});
     if (const QStringList servers = evidence.placesOf(state.failedBackups); !servers.isEmpty())
         findings.append({.code = FindingCode::BackupFailed,
                          .subjects = servers,

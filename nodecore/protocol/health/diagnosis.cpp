@@ -31,6 +31,28 @@ bool costsReplicas(const Finding& finding)
                     ServerDown, ServerWiped, DiskFull, NoAnswer, NodeNotServing, Refilling});
 }
 
+// Each node has a copy of this list, and the copies differ for a few seconds after a change.
+QStringList dismissedCodes(const Evidence& evidence)
+{
+    const QList<NodeReport>& reports = evidence.snapshot.reports;
+    const auto latest = std::ranges::max_element(reports, {}, &NodeReport::dismissedRevision);
+    return latest == reports.end() ? QStringList() : latest->dismissed;
+}
+
+// Removes the dismissed findings, and returns their codes.
+QStringList takeDismissed(QList<Finding>& findings, const Evidence& evidence)
+{
+    const QStringList dismissed = dismissedCodes(evidence);
+    QStringList taken;
+    findings.removeIf([&](const Finding& finding) {
+        const bool isDismissed = finding.isDismissible() && dismissed.contains(finding.code.text());
+        if (isDismissed && !taken.contains(finding.code.text()))
+            taken.append(finding.code.text());
+        return isDismissed;
+    });
+    return taken;
+}
+
 QList<Finding> availabilityFindings(const FailingSlots& failing)
 {
     if (!failing.isAny())
@@ -47,7 +69,7 @@ QList<Finding> availabilityFindings(const FailingSlots& failing)
              .remedy = {.advice = u"\"ringctl status\" says which replicas are missing."_s}}};
 }
 
-QList<Finding> failureFindings(const Evidence& evidence)
+QList<Finding> failureFindings(const QList<Finding>& findings, const Evidence& evidence)
 {
     constexpr qint64 fewestFailures = 10;
     qint64 requests = 0;
@@ -56,8 +78,10 @@ QList<Finding> failureFindings(const Evidence& evidence)
         requests += report.requests;
         failures += report.failures;
     }
-    if (failures < fewestFailures || failures <= requests / 100)
-        return {};
+    if (failures < fewestFailures || failures <= requests / 100) {
+        const std::optional<Finding> probe = failedProbeFinding(evidence);
+        return probe && !anyHasCode(findings, {FindingCode::SlowLink}) ? QList{*probe} : QList<Finding>();
+    }
     return {{.code = FindingCode::RequestsFail,
              .severity = FindingSeverity::Critical,
              .title = u"%1 % of the latest requests have failed"_s.arg(qRound(
@@ -66,12 +90,48 @@ QList<Finding> failureFindings(const Evidence& evidence)
              .remedy = {.advice = u"\"ringctl trace\" shows which replicas did not answer."_s}}};
 }
 
+// True if a probe has just passed for each kind of port that is probed.
+bool haveProbesPassed(const Evidence& evidence)
+{
+    const QStringList dismissed = dismissedCodes(evidence);
+    const auto passes = [&](QLatin1StringView port, FindingCode code) {
+        const QList<PortProbe> probes = evidence.probesOf(port);
+        return probes.isEmpty() || std::ranges::any_of(probes, &PortProbe::hasPassed) ||
+               dismissed.contains(textOf(code));
+    };
+    return passes(client_port::http, FindingCode::PortClosed) &&
+           passes(client_port::redis, FindingCode::RedisPortClosed) &&
+           passes(client_port::avro, FindingCode::AvroPortClosed);
+}
+
+// The view counts its quorums with the members that it reaches. It may not have noticed an end or a full disk
+// yet, and it knows nothing of ports and logins.
+bool isServiceProven(const QList<Finding>& findings, const Evidence& evidence)
+{
+    const NodeReport& view = *evidence.view;
+    const QStringList unnoticedEnds = evidence.membersWhere([&](const ManagedNode& node) {
+        const bool hasEnded = node.state != ManagedNode::State::Running &&
+                              evidence.reportOf(node.name) == nullptr &&
+                              node.state != ManagedNode::State::Unknown;
+        return hasEnded && view.members.contains(node.name) && !view.silentMs.contains(node.name);
+    });
+    const QStringList unnoticedDisks = evidence.reporting([&view](const NodeReport& report) {
+        return (isDiskFull(report) || report.fullMembers.contains(report.name)) &&
+               !view.fullMembers.contains(report.name);
+    });
+    return view.notServing.isEmpty() && unnoticedEnds.isEmpty() && unnoticedDisks.isEmpty() &&
+           haveProbesPassed(evidence) && !anyHasCode(findings, {FindingCode::LoginsRefused});
+}
+
 // Failing requests are the effect of their causes, and a finding of their own only without a cause.
 void addEffects(QList<Finding>& findings, const Evidence& evidence)
 {
     const NodeReport* view = evidence.view;
     const bool fails = view == nullptr || view->failing.isAny();
-    const QString effect = view == nullptr ? u"No node answers."_s : effectOf(view->failing, view->isFragile);
+    const QString effect = view == nullptr ? u"No node answers."_s
+                           : fails || isServiceProven(findings, evidence)
+                               ? effectOf(view->failing, view->isFragile)
+                               : u"It is not known yet whether requests fail."_s;
     const bool isMinority = view != nullptr && !evidence.snapshot.manager &&
                             2 * view->silentMs.size() >= std::max<qsizetype>(view->members.size(), 1);
     bool isExplained = anyHasCode(findings, {FindingCode::Split});
@@ -88,7 +148,7 @@ void addEffects(QList<Finding>& findings, const Evidence& evidence)
             finding.effect += u" This is the view of %1, which may itself be cut off."_s.arg(view->name);
     }
     if (!isExplained && view != nullptr)
-        findings += fails ? availabilityFindings(view->failing) : failureFindings(evidence);
+        findings += fails ? availabilityFindings(view->failing) : failureFindings(findings, evidence);
 }
 
 // A remedy that needs the authority's key cannot come first on a machine that lacks the key.
@@ -147,7 +207,7 @@ void markPlanned(QList<Finding>& findings, const Evidence& evidence)
     constexpr qint64 longestRestartSeconds = 50;
     const HealthSnapshot& snapshot = evidence.snapshot;
     for (Finding& finding : findings) {
-        const bool isAbsence = finding.code == FindingCode::NodeDown ||
+        const bool isAbsence = hasCode(finding, {FindingCode::NodeDown, FindingCode::PortClosed}) ||
                                (finding.code == FindingCode::ServerDown && !snapshot.manager);
         const bool mayBeOfJob = isAbsence
                                     ? startOf(finding, snapshot).secsTo(snapshot.now) < longestRestartSeconds
@@ -176,10 +236,16 @@ QString verdictOf(const ClusterHealth& health, const Evidence& evidence)
         return u"All requests fail"_s;
     if (!failing.isAny() && anyHasCode(health.findings, {FindingCode::WritesLost}))
         return u"Writes may be lost"_s;
+    if (std::ranges::any_of(health.findings, [](const Finding& finding) {
+            return finding.code == FindingCode::PortClosed && finding.severity == FindingSeverity::Critical;
+        }))
+        return u"Clients cannot connect"_s;
     if (health.severity() == FindingSeverity::Critical)
         return u"Some requests fail"_s;
     if (health.severity() == FindingSeverity::Warning)
         return u"The cluster serves, but needs attention"_s;
+    if (!isServiceProven(health.findings, evidence))
+        return u"It is not known yet whether clients are served"_s;
     return health.findings.isEmpty() ? u"All is well"_s : u"Every key can be read and written"_s;
 }
 
@@ -212,11 +278,16 @@ QString inOrderOf(const QList<Finding>& findings, const Evidence& evidence)
     check(u"disks"_s, evidence.view->diskBytes > 0, {DiskFull, DiskFillsUp});
     check(u"stores"_s, true, {StoreDamaged, DamagedRecords, WritesLost, Refilling, Backlog});
     check(u"links"_s, heard.size() > 1, {Split, SlowLink});
+    QStringList probed;
+    for (const PortProbe& probe : evidence.probesOf(client_port::http))
+        probed.append(probe.hasPassed ? probe.node : QString());
+    check(u"ports"_s, std::ranges::includes(evidence.placesOf(probed), heard),
+          {PortClosed, RedisPortClosed, AvroPortClosed, RequestsFail});
     check(u"clocks"_s, heard.size() > 1, {ClockSkew});
     check(u"certificates"_s, evidence.view->certificateExpires.isValid(),
           {CertificateExpired, CertificateExpires});
     check(u"backups"_s, evidence.view->server && areAllHeard,
-          {TimerLost, BackupFailed, BackupOld, BackupCopyFailed, NoBackups});
+          {TimerLost, BackupMissing, BackupFailed, BackupOld, BackupCopyFailed, NoBackups});
     check(u"restarts"_s, manager && manager->isOnServers, {Unsupervised});
     if (topics.isEmpty())
         return {};
@@ -255,10 +326,13 @@ ClusterHealth diagnose(const HealthSnapshot& snapshot)
     if (!anyHasCode(findings, {FindingCode::ClusterLost})) {
         findings += networkFindings(evidence) + storeFindings(evidence);
         findings += backupFindings(evidence) + upkeepFindings(evidence);
+        findings += clientFindings(evidence) + precautionFindings(evidence);
     }
     // An expired login explains why no node answers this manager.
     if (anyHasCode(findings, {FindingCode::CertificateExpired}))
         findings.removeIf([](const Finding& finding) { return finding.code == FindingCode::NoAnswer; });
+    const QString inOrder = inOrderOf(findings + failureFindings(findings, evidence), evidence);
+    const QStringList dismissed = takeDismissed(findings, evidence);
     addEffects(findings, evidence);
     addEffectOnBackups(findings, evidence);
     markPlanned(findings, evidence);
@@ -276,7 +350,8 @@ ClusterHealth diagnose(const HealthSnapshot& snapshot)
                          .time = snapshot.now,
                          .verdict = {},
                          .findings = findings,
-                         .inOrder = inOrderOf(findings, evidence)};
+                         .inOrder = inOrder,
+                         .dismissed = dismissed};
     health.verdict = verdictOf(health, evidence);
     return health;
 }

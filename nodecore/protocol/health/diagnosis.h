@@ -10,8 +10,14 @@
 
 namespace ringmaster {
 
-// With less free space a store refuses values. It notices that only at its next write.
+// With less free space a store refuses values. It notices that at its next write, which a report brings
+// about.
 inline constexpr qint64 fullDiskFreeBytes = 16LL << 20;
+
+inline bool isDiskFull(const NodeReport& report)
+{
+    return report.diskBytes > 0 && report.freeBytes < fullDiskFreeBytes;
+}
 
 // A node as its manager finds it, without asking the node.
 struct ManagedNode {
@@ -42,7 +48,8 @@ struct ManagerFacts {
     QList<ManagedNode> nodes = {};
     bool isOnServers = false;
     bool holdsAuthority = false;
-    QDateTime loginExpires = {}; // the certificate with which the manager signs in
+    bool isAuthoritySaved = false; // as far as this machine knows
+    QDateTime loginExpires = {};   // the certificate with which the manager signs in
     bool isJobRunning = false;
     QString unfinishedJob = {}; // its title
     bool isIncomplete = false;  // that job is the cluster's creation or rebuild

@@ -83,6 +83,16 @@ QDateTime Evidence::missedSince(const QStringList& nodes) const
     return longest < 0 ? QDateTime() : snapshot.now.addMSecs(-longest);
 }
 
+QList<PortProbe> Evidence::probesOf(QLatin1StringView port) const
+{
+    QList<PortProbe> probes;
+    for (const NodeReport& report : snapshot.reports)
+        probes += report.probes;
+    probes.removeIf(
+        [&](const PortProbe& probe) { return probe.port != port || !members.contains(probe.node); });
+    return probes;
+}
+
 QStringList Evidence::reporting(const std::function<bool(const NodeReport&)>& condition) const
 {
     QStringList nodes;

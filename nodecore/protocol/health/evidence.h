@@ -23,6 +23,9 @@ public:
     // The earliest time at which the nodes have missed one of these; invalid if none says.
     QDateTime missedSince(const QStringList& nodes) const;
 
+    // Those of all reports. port: a name of client_port.
+    QList<PortProbe> probesOf(QLatin1StringView port) const;
+
     QStringList reporting(const std::function<bool(const NodeReport&)>& condition) const;
     QStringList membersWhere(const std::function<bool(const ManagedNode&)>& condition) const;
     // The nodes' servers, or the nodes themselves if the cluster is not on servers. Sorted, each once.
@@ -50,6 +53,10 @@ QStringList unheardBackupServers(const Evidence& evidence);
 // Each returns its findings in any order. A finding needs a start only if the rule knows it.
 QList<Finding> absenceFindings(const Evidence& evidence); // nodes and servers that are not there
 QList<Finding> networkFindings(const Evidence& evidence);
+QList<Finding> clientFindings(const Evidence& evidence); // ports for clients, logins and access tokens
+// Returns a finding if a port takes connections, and the probes' requests fail there.
+std::optional<Finding> failedProbeFinding(const Evidence& evidence);
+QList<Finding> precautionFindings(const Evidence& evidence); // what a cluster lacks for the next mishap
 QList<Finding> storeFindings(const Evidence& evidence);
 QList<Finding> backupFindings(const Evidence& evidence);
 QList<Finding> upkeepFindings(const Evidence& evidence); // certificates, clocks, jobs, supervision and N

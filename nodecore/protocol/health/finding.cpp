@@ -42,7 +42,8 @@ QJsonObject toJson(const ClusterHealth& health)
             {u"status"_s, gravest == FindingSeverity::Notice ? u"ok"_s : textOf(gravest)},
             {u"verdict"_s, health.verdict},
             {u"findings"_s, findings},
-            {u"in_order"_s, health.inOrder}};
+            {u"in_order"_s, health.inOrder},
+            {u"dismissed"_s, QJsonArray::fromStringList(health.dismissed)}};
 }
 
 std::optional<Finding> findingFrom(const QJsonObject& object)
@@ -75,7 +76,8 @@ std::optional<ClusterHealth> healthFrom(const QJsonObject& object)
                          .time = health_json::time(object["time"_L1]),
                          .verdict = text(object["verdict"_L1]),
                          .findings = {},
-                         .inOrder = text(object["in_order"_L1])};
+                         .inOrder = text(object["in_order"_L1]),
+                         .dismissed = texts(object["dismissed"_L1])};
     const QJsonValue findings = object["findings"_L1];
     if (!health.time.isValid() || !findings.isArray() || findings.toArray().size() > mostItems)
         return std::nullopt;

@@ -10,6 +10,8 @@
 #include <QJsonObject>
 #include <QStringList>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 // A request for a job. admin/health/remedies.h makes the command and the job for one kind of cluster.
@@ -24,25 +26,28 @@ struct Remedy {
 struct Finding {
     ApiWord<FindingCode> code;
     FindingSeverity severity = FindingSeverity::Warning;
-    QStringList subjects = {}; // sorted; servers where they are known, else nodes; empty: the whole cluster
-    QDateTime since = {};      // UTC
-    QString title = {};        // without a full stop: "db4 and db5 do not answer"
-    QString effect = {};       // sentences
+    QStringList subjects =
+        {};               // sorted; servers where they are known, else nodes; or a user; empty: the cluster
+    QDateTime since = {}; // UTC
+    QString title = {};   // without a full stop: "db4 and db5 do not answer"
+    QString effect = {};  // sentences
     Remedy remedy = {};
     bool isPlanned = false; // a job that runs now explains it, so it is no reason for an alert
 
     // Equal in two lists as long as the same thing is wrong.
     QString identity() const { return code.text() + u':' + subjects.join(u','); }
+    bool isDismissible() const { return std::ranges::contains(dismissibleFindings, code.value()); }
     friend bool operator==(const Finding&, const Finding&) = default;
 };
 
 struct ClusterHealth {
     QString cluster;
-    QString observer;        // the node whose view this is; empty if no node has answered
-    QDateTime time;          // UTC
-    QString verdict;         // without a full stop: "Some requests fail"
-    QList<Finding> findings; // in the order in which to mend them: causes come before their effects
-    QString inOrder;         // a sentence that names what was checked and is well; may be empty
+    QString observer;           // the node whose view this is; empty if no node has answered
+    QDateTime time;             // UTC
+    QString verdict;            // without a full stop: "Some requests fail"
+    QList<Finding> findings;    // in the order in which to mend them: causes come before their effects
+    QString inOrder;            // a sentence that names what was checked and is well; may be empty
+    QStringList dismissed = {}; // the codes of the findings that hold, and that an operator has dismissed
 
     // The gravest severity; nothing without findings.
     std::optional<FindingSeverity> severity() const;

@@ -35,11 +35,18 @@ struct ReportWriter {
             object.insert(key, value);
         return object;
     }
+    template <class T>
+    static QJsonValue of(const QList<T>& list)
+    {
+        QJsonArray array;
+        for (const T& item : list)
+            array.append(of(item));
+        return array;
+    }
     static QJsonValue of(const std::optional<ServerReport>& server)
     {
         return server ? of(*server) : QJsonValue();
     }
-    static QJsonValue of(const QStringList& texts) { return QJsonArray::fromStringList(texts); }
     static QJsonValue of(const QDateTime& time) { return health_json::of(time); }
 };
 
@@ -59,6 +66,13 @@ struct ReportReader {
         for (const QString& key : json.toObject().keys().mid(0, health_json::mostItems))
             read(json[key], map[health_json::text(key)]);
     }
+    template <class T>
+    static void read(const QJsonValue& json, QList<T>& list)
+    {
+        const QJsonArray array = json.toArray();
+        for (qsizetype at = 0; at < std::min(array.size(), health_json::mostItems); ++at)
+            read(array.at(at), list.emplaceBack());
+    }
     static void read(const QJsonValue& json, std::optional<ServerReport>& server)
     {
         if (json.isObject())
@@ -72,7 +86,6 @@ struct ReportReader {
         count = std::clamp<qint64>(json.toInteger(), 0, qint64{1} << 52);
     }
     static void read(const QJsonValue& json, QString& text) { text = health_json::text(json); }
-    static void read(const QJsonValue& json, QStringList& texts) { texts = health_json::texts(json); }
     static void read(const QJsonValue& json, QDateTime& time) { time = health_json::time(json); }
 };
 
@@ -80,6 +93,8 @@ struct ReportReader {
 
 FailingSlots FailingSlots::of(const Availability& availability)
 {
+    if (availability.level == Availability::Level::Unknown) // there is no ring
+        return {.reads = slotCount, .writes = slotCount};
     return {.reads = availability.unreadableSlots,
             .writes = availability.unwritableSlots,
             .strictKeys = std::max(slotCount - availability.strictSlots.value_or(slotCount),

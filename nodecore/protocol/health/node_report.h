@@ -34,6 +34,74 @@ struct FailingSlots {
     }
 };
 
+// The ports for clients, as probes name them.
+namespace client_port {
+inline constexpr QLatin1StringView http("HTTP");
+inline constexpr QLatin1StringView redis("Redis");
+inline constexpr QLatin1StringView avro("Avro");
+} // namespace client_port
+
+// The latest request that the reporting node has sent to a member's port for clients, over a new connection.
+struct PortProbe {
+    QString node;
+    QString port;
+    QString address = {};
+    bool hasPassed = false; // false also while the answer is outstanding
+    bool isClosed = false;  // the failure is that of the connection, and not of the request
+    qint64 failingMs = 0;   // from the first to the latest of the failures in a row
+    QString problem = {};   // of the latest failure
+    friend bool operator==(const PortProbe&, const PortProbe&) = default;
+
+    static void fields(auto& json, auto& probe)
+    {
+        json("node", probe.node);
+        json("port", probe.port);
+        json("address", probe.address);
+        json("passed", probe.hasPassed);
+        json("closed", probe.isClosed);
+        json("failing_ms", probe.failingMs);
+        json("problem", probe.problem);
+    }
+};
+
+// Refusals for one reason, each within a minute of the one before.
+struct RefusedLogins {
+    QString user;          // empty unless the cluster has this user
+    QString reason;        // a clause: "its access token has expired"
+    bool isProven = false; // the secret was right, so this is no guessing
+    QString address = {};  // of the latest client
+    qint64 count = 0;
+    qint64 lastingMs = 0; // from the first to the latest
+    friend bool operator==(const RefusedLogins&, const RefusedLogins&) = default;
+
+    static void fields(auto& json, auto& refused)
+    {
+        json("user", refused.user);
+        json("reason", refused.reason);
+        json("proven", refused.isProven);
+        json("address", refused.address);
+        json("count", refused.count);
+        json("lasting_ms", refused.lastingMs);
+    }
+};
+
+// An access token that clients use, and that is near its end.
+struct ExpiringToken {
+    QString id;
+    QString user;
+    QDateTime created = {};
+    QDateTime expires = {};
+    friend bool operator==(const ExpiringToken&, const ExpiringToken&) = default;
+
+    static void fields(auto& json, auto& token)
+    {
+        json("id", token.id);
+        json("user", token.user);
+        json("created", token.created);
+        json("expires", token.expires);
+    }
+};
+
 // The last run of a backup, or of its copy.
 struct DutyResult {
     QDateTime ended = {}; // invalid: it has never run
@@ -58,7 +126,9 @@ struct ServerReport {
     QStringList backupServers = {};   // of the schedule
     QDateTime timerSet = {};          // invalid: this server has no timer
     bool hasLostTimer = false;
-    QDateTime lastGoodBackup = {};
+    bool lacksHandOver = false;    // no command copies the backups elsewhere
+    QDateTime lastGoodBackup = {}; // invalid if there is none, or if its files are gone
+    QDateTime missingBackup = {};  // when that backup was made, in the second case
     DutyResult backup = {};
     DutyResult copy = {};
     friend bool operator==(const ServerReport&, const ServerReport&) = default;
@@ -72,7 +142,9 @@ struct ServerReport {
         json("backup_servers", server.backupServers);
         json("timer_set", server.timerSet);
         json("timer_lost", server.hasLostTimer);
+        json("lacks_hand_over", server.lacksHandOver);
         json("last_good_backup", server.lastGoodBackup);
+        json("missing_backup", server.missingBackup);
         json("backup", server.backup);
         json("copy", server.copy);
     }
@@ -110,6 +182,17 @@ struct NodeReport {
     QString backlog = {};              // a sentence about the work that is far behind; empty if none is
     QDateTime certificateExpires = {}; // invalid without TLS
 
+    QList<PortProbe> probes = {};
+    bool wasProbed = false; // a probe has reached this node during the last two rounds
+    QList<RefusedLogins> refusedLogins = {};
+    QList<ExpiringToken> expiringTokens = {};
+
+    QString build = {};       // of its program
+    bool isUpgrading = false; // a member speaks a newer peer protocol than the cluster uses
+    bool lacksAlerts = false;
+    QStringList dismissed = {}; // codes of findings
+    qint64 dismissedRevision = 0;
+
     std::optional<ServerReport> server = {}; // nothing unless a manager has installed the node
     friend bool operator==(const NodeReport&, const NodeReport&) = default;
 
@@ -142,6 +225,15 @@ struct NodeReport {
         json("refilling", report.isRefilling);
         json("backlog", report.backlog);
         json("certificate_expires", report.certificateExpires);
+        json("probes", report.probes);
+        json("probed", report.wasProbed);
+        json("refused_logins", report.refusedLogins);
+        json("expiring_tokens", report.expiringTokens);
+        json("build", report.build);
+        json("upgrading", report.isUpgrading);
+        json("lacks_alerts", report.lacksAlerts);
+        json("dismissed", report.dismissed);
+        json("dismissed_revision", report.dismissedRevision);
         json("server", report.server);
     }
 };

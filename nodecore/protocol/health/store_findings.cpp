@@ -16,7 +16,7 @@ QStringList nodesWithFullDisks(const Evidence& evidence)
 {
     QStringList full = evidence.membersWhere([](const ManagedNode& node) { return node.isServerFull; });
     for (const NodeReport& report : evidence.snapshot.reports) {
-        if (report.diskBytes > 0 && report.freeBytes < fullDiskFreeBytes)
+        if (isDiskFull(report))
             full.append(report.name);
         for (const QString& member : report.fullMembers) {
             // A member's own word is the latest.

@@ -28,6 +28,8 @@ inline constexpr QLatin1StringView alertsTest("/api/v1/alerts/test");
 namespace alert_word {
 
 inline constexpr QLatin1StringView delivered("delivered");
+inline constexpr QLatin1StringView dismissed("dismissed");
+inline constexpr QLatin1StringView dismissedRevision("dismissed_revision");
 inline constexpr QLatin1StringView format("format");
 inline constexpr QLatin1StringView heartbeat("heartbeat");
 inline constexpr QLatin1StringView heartbeatUrl("heartbeat_url");

@@ -42,13 +42,19 @@ enum class FindingCode : std::uint8_t {
     WritesLost,
     NodeNotServing,
     Refilling,
+    PortClosed,
+    RedisPortClosed,
+    AvroPortClosed,
+    LoginsRefused,
     KeysUnavailable,
     StrictKeysUnavailable,
     RangesUnavailable,
     SlowLink,
     RequestsFail,
     FewReplicas,
+    TokenExpires,
     TimerLost,
+    BackupMissing,
     BackupFailed,
     BackupOld,
     BackupCopyFailed,
@@ -59,6 +65,10 @@ enum class FindingCode : std::uint8_t {
     ClockSkew,
     CertificateExpires,
     Unsupervised,
+    UpgradeUnfinished,
+    NoAlerts,
+    AuthorityUnsaved,
+    BackupsOnOneServer,
     Unknown,
 };
 
@@ -83,13 +93,19 @@ inline constexpr auto wordsOf<FindingCode> = std::to_array<Word<FindingCode>>({
     {FindingCode::WritesLost, QLatin1StringView("writes_lost")},
     {FindingCode::NodeNotServing, QLatin1StringView("node_not_serving")},
     {FindingCode::Refilling, QLatin1StringView("refilling")},
+    {FindingCode::PortClosed, QLatin1StringView("port_closed")},
+    {FindingCode::RedisPortClosed, QLatin1StringView("redis_port_closed")},
+    {FindingCode::AvroPortClosed, QLatin1StringView("avro_port_closed")},
+    {FindingCode::LoginsRefused, QLatin1StringView("logins_refused")},
     {FindingCode::KeysUnavailable, QLatin1StringView("keys_unavailable")},
     {FindingCode::StrictKeysUnavailable, QLatin1StringView("strict_keys_unavailable")},
     {FindingCode::RangesUnavailable, QLatin1StringView("ranges_unavailable")},
     {FindingCode::SlowLink, QLatin1StringView("slow_link")},
     {FindingCode::RequestsFail, QLatin1StringView("requests_fail")},
     {FindingCode::FewReplicas, QLatin1StringView("few_replicas")},
+    {FindingCode::TokenExpires, QLatin1StringView("token_expires")},
     {FindingCode::TimerLost, QLatin1StringView("timer_lost")},
+    {FindingCode::BackupMissing, QLatin1StringView("backup_missing")},
     {FindingCode::BackupFailed, QLatin1StringView("backup_failed")},
     {FindingCode::BackupOld, QLatin1StringView("backup_old")},
     {FindingCode::BackupCopyFailed, QLatin1StringView("backup_copy_failed")},
@@ -100,8 +116,18 @@ inline constexpr auto wordsOf<FindingCode> = std::to_array<Word<FindingCode>>({
     {FindingCode::ClockSkew, QLatin1StringView("clock_skew")},
     {FindingCode::CertificateExpires, QLatin1StringView("certificate_expires")},
     {FindingCode::Unsupervised, QLatin1StringView("unsupervised")},
+    {FindingCode::UpgradeUnfinished, QLatin1StringView("upgrade_unfinished")},
+    {FindingCode::NoAlerts, QLatin1StringView("no_alerts")},
+    {FindingCode::AuthorityUnsaved, QLatin1StringView("authority_unsaved")},
+    {FindingCode::BackupsOnOneServer, QLatin1StringView("backups_on_one_server")},
     {FindingCode::Unknown, QLatin1StringView("unknown")},
 });
+
+// An operator may have good reasons for what these findings say, and can dismiss them.
+inline constexpr std::array dismissibleFindings{
+    FindingCode::RedisPortClosed,  FindingCode::AvroPortClosed,    FindingCode::NoBackups,
+    FindingCode::Unsupervised,     FindingCode::UpgradeUnfinished, FindingCode::NoAlerts,
+    FindingCode::AuthorityUnsaved, FindingCode::BackupsOnOneServer};
 
 enum class RemedyAction : std::uint8_t {
     None, // only a person can help; see Remedy::advice
@@ -123,6 +149,9 @@ enum class RemedyAction : std::uint8_t {
     BackUp,
     Schedule,
     RaiseReplicas,
+    Finalize,
+    SetAlerts,
+    SaveAuthority,
 };
 
 template <>
@@ -146,6 +175,9 @@ inline constexpr auto wordsOf<RemedyAction> = std::to_array<Word<RemedyAction>>(
     {RemedyAction::BackUp, QLatin1StringView("back_up")},
     {RemedyAction::Schedule, QLatin1StringView("schedule")},
     {RemedyAction::RaiseReplicas, QLatin1StringView("raise_replicas")},
+    {RemedyAction::Finalize, QLatin1StringView("finalize")},
+    {RemedyAction::SetAlerts, QLatin1StringView("set_alerts")},
+    {RemedyAction::SaveAuthority, QLatin1StringView("save_authority")},
 });
 
 } // namespace ringmaster

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/server/access/audit_log.h"
+#include "nodecore/server/access/login_watch.h"
 #include "nodecore/server/access/password_checker.h"
 #include "nodecore/server/access/stranger_limit.h"
 
@@ -26,6 +27,7 @@ public:
     // Counts, by address, the tokens and certificates that made the node read the users again.
     AttemptLimiter& unknownCredentials() { return m_unknownCredentials; }
     StrangerLimit& strangers() { return m_strangers; }
+    LoginWatch& logins() { return m_logins; }
 
 private:
     AccessControl(const AccessOptions& options, const DirectoryCache::Ports& ports,
@@ -37,6 +39,7 @@ private:
     DirectoryCache m_directory;
     PasswordChecker m_passwords;
     StrangerLimit m_strangers;
+    LoginWatch m_logins{m_clock};
     std::unique_ptr<AuditLog> m_audit;
     AttemptLimiter m_unknownCredentials{200, std::chrono::milliseconds(100)};
 };

@@ -22,6 +22,7 @@ ClientLogin::ClientLogin(AccessControl* access, const char* door, const QHostAdd
         return;
     m_claimed.origin = {door, address.toString()};
     m_claimed.audit = access->audit();
+    m_claimed.logins = isClosed() ? &access->logins() : nullptr;
     settleAs({}, isClosed() ? access->options().anonymous : UserRole::Admin);
     if (isClosed() && close)
         m_asStranger = access->strangers().enter(address, std::move(close));
@@ -55,6 +56,7 @@ bool ClientLogin::present(const PresentedCredentials& credentials, std::function
     m_followsRecord = false;
     m_generation = 0;
     m_expires.reset();
+    m_lastUse.reset();
     m_claimed.credential = credentials.kind;
     m_claimed.name = credentials.user;
     m_claimed.token = {};
@@ -88,7 +90,7 @@ bool ClientLogin::present(const PresentedCredentials& credentials, std::function
 bool ClientLogin::presentRecordName(std::function<void()> settled)
 {
     m_followsRecord = true;
-    if (identity())
+    if (verdict())
         return true;
     const QString party = partyOfAddress(m_claimed.origin.address);
     if (!m_access->unknownCredentials().take(party, m_access->clock().now())) {
@@ -98,7 +100,7 @@ bool ClientLogin::presentRecordName(std::function<void()> settled)
     m_access->directory().refresh([this, attempt = std::weak_ptr(m_attempt), settled](const Result<void>&) {
         if (attempt.expired())
             return;
-        if (!identity())
+        if (!verdict())
             recordFailure();
         settled();
     });
@@ -134,6 +136,13 @@ void ClientLogin::takePasswordVerdict(const PasswordChecker::Verdict& verdict)
 
 const ClientIdentity& ClientLogin::identity()
 {
+    if (!verdict())
+        m_access->logins().noteRefusal(describeRefusal());
+    return m_identity;
+}
+
+const ClientIdentity& ClientLogin::verdict()
+{
     if (m_followsRecord)
         followRecord();
     if (m_asStranger && m_identity && !(*m_identity)->isStranger())
@@ -148,11 +157,16 @@ void ClientLogin::followRecord()
     if (!directory) {
         m_generation = 0;
         m_identity = std::unexpected(usersUnreadable());
-    } else if (m_generation != cache.generation() ||
-               (m_expires && m_access->clock().wallNow() >= *m_expires)) {
+        return;
+    }
+    const WallTime now =
+        m_claimed.credential == CredentialKind::Token ? m_access->clock().wallNow() : WallTime();
+    if (m_generation != cache.generation() || (m_expires && now >= *m_expires)) {
         m_generation = cache.generation();
         m_identity = lookUp(*directory);
     }
+    if (m_lastUse && m_identity)
+        *m_lastUse = now;
 }
 
 ClientIdentity ClientLogin::lookUp(const UserDirectory& directory)
@@ -165,6 +179,7 @@ ClientIdentity ClientLogin::lookUp(const UserDirectory& directory)
             return std::unexpected(wrongCredentials());
         principal.name = found->second.userName;
         m_expires = found->second.expires;
+        m_lastUse = m_access->logins().lastUseOf(principal.token);
     }
     const UserRecord* record = directory.user(principal.name);
     if (!record || (principal.credential == CredentialKind::Password && record->passwordHash != m_proof))
@@ -179,6 +194,32 @@ ClientIdentity ClientLogin::lookUp(const UserDirectory& directory)
     principal.user = record->id;
     principal.rights = record->rights;
     return std::make_shared<const Principal>(std::move(principal));
+}
+
+// Names only users that exist: an unknown name may be a password that was typed into the wrong field.
+RefusedLogins ClientLogin::describeRefusal() const
+{
+    RefusedLogins refusal{.user = {}, .reason = {}, .address = m_claimed.origin.address};
+    const UserDirectory* directory = m_access->directory().usable();
+    if (!directory) {
+        refusal.reason = QStringLiteral("the node cannot read the users");
+    } else if (m_claimed.credential != CredentialKind::Token) {
+        const bool isKnown = directory->user(m_claimed.name) != nullptr;
+        refusal.user = isKnown ? m_claimed.name : QString();
+        refusal.reason = !isKnown ? QStringLiteral("there is no such user")
+                         : m_claimed.credential == CredentialKind::Password
+                             ? QStringLiteral("its password is wrong, or is tried too often")
+                             : QStringLiteral("its certificate is that of a deleted user");
+    } else if (const auto found = directory->tokens().find(m_claimed.token);
+               found == directory->tokens().end()) {
+        refusal.reason = QStringLiteral("its access token is unknown");
+    } else {
+        refusal.user = found->second.userName;
+        refusal.isProven = equalInConstantTime(found->second.hash, m_proof);
+        refusal.reason = refusal.isProven ? QStringLiteral("its access token has expired")
+                                          : QStringLiteral("its access token is revoked or mistyped");
+    }
+    return refusal;
 }
 
 void ClientLogin::recordFailure()

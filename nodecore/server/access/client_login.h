@@ -12,6 +12,7 @@ namespace ringmaster {
 
 class AccessControl;
 class UserDirectory;
+struct RefusedLogins;
 
 struct PresentedCredentials {
     CredentialKind kind = CredentialKind::None;
@@ -43,25 +44,28 @@ public:
     [[nodiscard]] bool present(const PresentedCredentials& credentials, std::function<void()> settled);
 
     // The verdict by the users that the node knows now. Never waits; costs two readings of the clock while
-    // the users stay the same. Valid until the next call.
+    // the users stay the same. Valid until the next call. The LoginWatch counts each refusal.
     const ClientIdentity& identity();
 
 private:
     bool presentPassword(const QByteArray& password, std::function<void()> settled);
     void takePasswordVerdict(const std::expected<QByteArray, AccessRefusal>& verdict);
     bool presentRecordName(std::function<void()> settled);
+    const ClientIdentity& verdict();
     void followRecord();
     ClientIdentity lookUp(const UserDirectory& directory);
     void settleAs(QString name, UserRole role);
     void recordFailure();
+    RefusedLogins describeRefusal() const;
 
     AccessControl* m_access;
     Principal m_claimed; // origin and credential; the name is unverified, and there are no rights
     QByteArray m_proof;  // the hash of the token, or the record's hash that the password has matched
     ClientIdentity m_identity;
-    bool m_followsRecord = false; // m_identity is derived from the directory
-    quint64 m_generation = 0;     // of that directory
-    std::optional<WallTime> m_expires;
+    bool m_followsRecord = false;      // m_identity is derived from the directory
+    quint64 m_generation = 0;          // of that directory
+    std::optional<WallTime> m_expires; // of the token, and while it is valid:
+    std::shared_ptr<WallTime> m_lastUse;
     std::shared_ptr<int> m_attempt;                    // callbacks of earlier attempts find it expired
     std::optional<StrangerLimit::Ticket> m_asStranger; // while the connection counts towards the limit
 };

@@ -13,6 +13,7 @@
 namespace ringmaster {
 
 class AuditLog;
+class LoginWatch;
 
 // Drawn at random when a user is created, so a later user with the same name is another user.
 using UserId = StrongId<struct UserIdTag>;
@@ -37,7 +38,8 @@ struct Principal {
     UserId user = {};         // 0 without a record
     AccessTokenId token = {}; // of CredentialKind::Token
     ClientOrigin origin = {};
-    AuditLog* audit = nullptr; // null: the node keeps no audit log
+    AuditLog* audit = nullptr;    // null: the node keeps no audit log
+    LoginWatch* logins = nullptr; // null: the node is open
 
     // A client of a closed node without credentials and without a role.
     bool isStranger() const { return name.isEmpty() && rights.role == UserRole::None; }

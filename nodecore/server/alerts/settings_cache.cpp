@@ -118,6 +118,8 @@ void AlertSettingsCache::applyChange(const VersionVector& context, Reach reach)
         next.pauses.heartbeat = {};
     if (next.pauses != m_copy.pauses)
         ++next.pauseRevision;
+    if (next.dismissed != m_copy.dismissed)
+        ++next.dismissedRevision;
     write(next, context, reach);
 }
 

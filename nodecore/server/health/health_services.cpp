@@ -3,11 +3,13 @@
 
 #include "nodecore/engine/node/node.h"
 #include "nodecore/protocol/route.h"
+#include "nodecore/server/access/access_control.h"
 #include "nodecore/server/alerts/alert_routes.h"
 #include "nodecore/server/api/http_server.h"
 #include "nodecore/server/http/routing/route.h"
 #include "nodecore/server/telemetry/metric_writer.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
 
@@ -22,6 +24,7 @@ constexpr QLatin1StringView cachedParameter("cached");
 struct FindingPorts {
     HealthMonitor& monitor;
     NodeReporter& reporter;
+    AlertSettingsCache& settings;
 };
 
 void sendObject(const HttpReply& reply, const QJsonObject& object)
@@ -43,6 +46,31 @@ void showReport(const FindingPorts& ports, ApiRequest&, const HttpReply& reply)
     ports.reporter.report([reply](const NodeReport& report) { sendObject(reply, toJson(report)); });
 }
 
+template <bool isDismissed>
+void setDismissed(const FindingPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const QString code = QString::fromUtf8(request.path.front().encoded);
+    QStringList codes;
+    for (const FindingCode each : dismissibleFindings)
+        codes.append(textOf(each));
+    if (!codes.contains(code))
+        return reply.fail(Error{ErrorCode::Malformed,
+                                u"Only these findings can be dismissed: %1."_s.arg(codes.join(u", "_s))});
+    const auto change = [code](AlertSettings& settings) -> Result<void> {
+        settings.dismissed.removeAll(code);
+        if (isDismissed)
+            settings.dismissed.append(code);
+        settings.dismissed.sort();
+        return {};
+    };
+    ports.settings.change(change, [&settings = ports.settings, reply](const Result<void>& stored) {
+        if (stored)
+            sendObject(reply, {{u"dismissed"_s, QJsonArray::fromStringList(settings.settings().dismissed)}});
+        else
+            reply.fail(stored.error());
+    });
+}
+
 // The texts may come from another member, and the value of a label must need no escaping.
 QByteArray findingLabel(const char* name, QString value)
 {
@@ -54,9 +82,13 @@ QByteArray findingLabel(const char* name, QString value)
 
 HealthServices::HealthServices(Ports ports)
     : m_ports(std::move(ports))
+    , m_prober(m_ports.node.status(), m_ports.tls, m_certificateWorker)
+    , m_probeAnswers({.node = m_ports.node, .store = m_ports.store, .otherPorts = m_ports.otherPorts})
     , m_reporter({.node = m_ports.node.status(),
                   .clock = m_ports.clock,
                   .worker = m_diskWorker,
+                  .prober = m_prober,
+                  .complete = [this](NodeReport& report) { complete(report); },
                   .security = m_ports.security,
                   .dataFolder = m_ports.dataFolder})
     , m_requests(m_ports.tls, m_certificateWorker)
@@ -75,14 +107,38 @@ HealthServices::HealthServices(Ports ports)
     });
     m_ports.http.add(alertRoutes(m_alerts));
     m_ports.http.add(m_history.routes());
-    const FindingPorts used{.monitor = m_monitor, .reporter = m_reporter};
+    const FindingPorts used{.monitor = m_monitor, .reporter = m_reporter, .settings = m_alerts.settings()};
     m_ports.http.add({.routes = {{.path = route::findings.data(),
                                   .permission = Permission::Read,
                                   .handler = handledBy(showFindings, used),
                                   .parameters = {flagParameter(cachedParameter)}},
                                  {.path = route::report.data(),
                                   .permission = Permission::Read,
-                                  .handler = handledBy(showReport, used)}}});
+                                  .handler = handledBy(showReport, used)},
+                                 {.method = HttpMethod::Put,
+                                  .path = route::dismissedFinding.data(),
+                                  .permission = Permission::Operate,
+                                  .handler = handledBy(setDismissed<true>, used)},
+                                 {.method = HttpMethod::Delete,
+                                  .path = route::dismissedFinding.data(),
+                                  .permission = Permission::Operate,
+                                  .handler = handledBy(setDismissed<false>, used)},
+                                 m_probeAnswers.route()}});
+}
+
+void HealthServices::complete(NodeReport& report)
+{
+    if (isDiskFull(report) && !report.fullMembers.contains(report.name))
+        m_probeAnswers.commit();
+    report.wasProbed = m_probeAnswers.wasProbed();
+    report.refusedLogins = m_ports.access.logins().refusals();
+    if (const UserDirectory* users = m_ports.access.directory().usable())
+        report.expiringTokens = m_ports.access.logins().expiringTokens(*users);
+    report.isUpgrading = m_ports.isUpgrading();
+    const AlertSettings& settings = m_alerts.settings().settings();
+    report.lacksAlerts = settings.targets.webhook.isEmpty() && settings.targets.heartbeat.isEmpty();
+    report.dismissed = settings.dismissed;
+    report.dismissedRevision = settings.dismissedRevision;
 }
 
 void HealthServices::start()

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/health/node_reporter.h"
 
+#include "nodecore/base/build.h"
 #include "nodecore/base/env/clock.h"
 #include "nodecore/base/env/worker.h"
 #include "nodecore/base/utc.h"
 #include "nodecore/engine/node/services.h"
 #include "nodecore/protocol/words/error_word.h"
+#include "nodecore/server/health/port_prober.h"
 #include "nodecore/server/health/process_stats.h"
 #include "nodecore/server/health/server_folder.h"
 
@@ -48,6 +50,18 @@ void addMembersTo(NodeReport& report, const NodeHealth& node, const StatsView& s
     }
 }
 
+// A node that has just started does not know yet whether the other members run. Its requests need them now.
+Availability availabilityNow(const NodeHealth& node)
+{
+    if (const Availability known = node.availability(); known.level != Availability::Level::Unknown)
+        return known;
+    std::vector<MemberReach> members = node.reach();
+    for (MemberReach& member : members)
+        member.isKnown = true;
+    const Replication& now = node.settings().now;
+    return availabilityOf(node.ring(), members, now.readQuorum, now.writeQuorum);
+}
+
 QString backlogSentence(const StatsView& stats)
 {
     constexpr std::chrono::minutes tolerated{10};
@@ -81,8 +95,11 @@ NodeReporter::NodeReporter(Ports ports)
 
 void NodeReporter::report(std::function<void(const NodeReport&)> done)
 {
+    const auto probeAndEnd = [this, done = std::move(done)] {
+        m_ports.prober.refresh([this, done] { done(current()); });
+    };
     if (m_isLooking || m_ports.dataFolder.isEmpty()) {
-        done(current());
+        probeAndEnd();
         return;
     }
     m_isLooking = true;
@@ -96,10 +113,10 @@ void NodeReporter::report(std::function<void(const NodeReport&)> done)
             disk->storedBytes = processStats(folder).diskBytes;
             disk->server = serverReportAround(folder, name);
         },
-        [this, disk, done = std::move(done)] {
+        [this, disk, probeAndEnd] {
             m_isLooking = false;
             m_disk = *disk;
-            done(current());
+            probeAndEnd();
         });
 }
 
@@ -109,6 +126,7 @@ void NodeReporter::beginRound()
     if (m_rounds.size() > roundsOfFailures)
         m_rounds.pop_front();
     m_ports.node.measureLinks();
+    m_ports.prober.probeAfter(std::chrono::seconds(4)); // unless a request for the report has done so
 }
 
 NodeReporter::Counts NodeReporter::counts() const
@@ -126,7 +144,7 @@ NodeReport NodeReporter::current() const
 {
     const NodeHealth& node = m_ports.node;
     const StatsView stats = node.stats();
-    const Availability availability = node.availability();
+    const Availability availability = availabilityNow(node);
     const NodeSecurity security = m_ports.security();
     const Counts now = counts();
     const Counts before = m_rounds.empty() ? now : m_rounds.front();
@@ -160,8 +178,11 @@ NodeReport NodeReporter::current() const
         .backlog = backlogSentence(stats),
         .certificateExpires =
             security.tls ? QDateTime::fromSecsSinceEpoch(security.certificateExpires, utcZone) : QDateTime(),
+        .probes = m_ports.prober.probes(),
+        .build = buildName(),
         .server = m_disk.server};
     addMembersTo(report, node, stats);
+    m_ports.complete(report);
     return report;
 }
 

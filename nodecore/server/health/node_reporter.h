@@ -12,6 +12,7 @@ namespace ringmaster {
 
 class Clock;
 class NodeHealth;
+class PortProber;
 class Worker;
 struct Member;
 
@@ -25,13 +26,15 @@ public:
         NodeHealth& node;
         const Clock& clock;
         Worker& worker;
+        PortProber& prober;
+        std::function<void(NodeReport&)> complete; // adds what the services beside the engine know
         std::function<NodeSecurity()> security;
         QString dataFolder; // empty if the store has none
     };
     explicit NodeReporter(Ports ports);
 
-    // Looks at the disk, and then calls `done`. While the disk does not answer, it calls `done` at once with
-    // what it saw before.
+    // Looks at the disk and at the ports that this node probes, and then calls `done`. While the disk does
+    // not answer, the report has what the node saw before.
     void report(std::function<void(const NodeReport&)> done);
     // With what the last look at the disk has found.
     NodeReport current() const;

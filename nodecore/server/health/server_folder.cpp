@@ -62,6 +62,28 @@ DutyResult dutyResultIn(const QString& mark, const QString& words)
     return duty;
 }
 
+// Looks at the sizes of the newest backup's files. Their bytes were verified when it was made.
+bool holdsWholeBackup(const QDir& backups)
+{
+    constexpr qint64 longestManifest = 64 << 20;
+    const auto newest = [&backups] {
+        return QDir(backups.path())
+            .entryList({u"*.manifest"_s}, QDir::Files, QDir::Name | QDir::Reversed)
+            .value(0);
+    };
+    const QString name = newest();
+    const QByteArray manifest = beginningOf(backups.filePath(name), longestManifest);
+    const QJsonArray segments = documentFrom(manifest.left(manifest.indexOf('\n')))["segments"_L1].toArray();
+    for (const auto& segment : segments) {
+        for (const auto& each : segment["files"_L1].toArray()) {
+            const QFileInfo file(backups.filePath(u"data/"_s + each["sha256"_L1].toString()));
+            if (!file.isReadable() || file.size() != each["bytes"_L1].toInteger())
+                return newest() > name; // a newer backup may just have pruned this one
+        }
+    }
+    return !segments.isEmpty() || newest() > name;
+}
+
 } // namespace
 
 std::optional<ServerReport> serverReportAround(const QString& dataFolder, const QString& node)
@@ -84,6 +106,7 @@ std::optional<ServerReport> serverReportAround(const QString& dataFolder, const 
             backupTimesOf(schedule["when"_L1].toString()).value_or(BackupTimes()).interval.count(),
         .backupServers = backupServersIn(schedule),
         .timerSet = whenMarked(timer),
+        .lacksHandOver = schedule["hand_to"_L1].toString().isEmpty(),
         .lastGoodBackup = markedTime(markedText(folder.filePath(u"backup/verified"_s))),
         .backup = dutyResultIn(folder.filePath(u"backup/result"_s), folder.filePath(u"backup/words"_s)),
         .copy = dutyResultIn(folder.filePath(u"backup/copied"_s), folder.filePath(u"backup/copy-words"_s))};
@@ -91,6 +114,8 @@ std::optional<ServerReport> serverReportAround(const QString& dataFolder, const 
     // The scripts of the release 00c2173e keep only the last result.
     if (!report.backup.hasFailed)
         report.lastGoodBackup = std::max(report.lastGoodBackup, report.backup.ended);
+    if (report.lastGoodBackup.isValid() && !holdsWholeBackup(folder.filePath(u"backups"_s)))
+        report.missingBackup = std::exchange(report.lastGoodBackup, {});
     for (const auto& each : record["nodes"_L1].toArray()) {
         const QJsonObject known = each.toObject();
         report.servers.insert(known["name"_L1].toString(), known["server"_L1].toString());

@@ -30,12 +30,12 @@ bool isWildcardHost(const QString& host)
     return numeric == QHostAddress::AnyIPv4 || numeric == QHostAddress::AnyIPv6;
 }
 
+} // namespace
+
 bool isLoopbackHost(const QString& host)
 {
     return host == u"localhost" || QHostAddress(host).isLoopback();
 }
-
-} // namespace
 
 QString announcedAddress(const HostPort& listening, const QString& advertisedHost)
 {

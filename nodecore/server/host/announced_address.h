@@ -10,6 +10,8 @@ namespace ringmaster {
 // Parses the address. If its port is 0, chooses a free one, which `reserved` keeps until the listener starts.
 [[nodiscard]] Result<HostPort> takePort(const QString& wanted, std::optional<ReservedPort>& reserved);
 
+bool isLoopbackHost(const QString& host);
+
 // advertisedHost: empty means the listening host, or the machine's name for a wildcard.
 QString announcedAddress(const HostPort& listening, const QString& advertisedHost);
 

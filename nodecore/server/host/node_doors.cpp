@@ -3,6 +3,7 @@
 
 #include "nodecore/io/os/sockets.h"
 #include "nodecore/io/stream/address.h"
+#include "nodecore/server/access/login_watch.h"
 
 #include <unistd.h>
 
@@ -100,6 +101,10 @@ Result<std::unique_ptr<NodeDoors>> NodeDoors::open(const NodeHostOptions& option
 
 StreamMaker NodeDoors::door(TlsDoorRules rules)
 {
+    if (rules.admits == TlsDoorRules::Admits::Anybody && m_logins != nullptr)
+        rules.refused = [logins = m_logins](const QHostAddress& client, const QString& why) {
+            logins->noteRefusal({.user = {}, .reason = why, .address = client.toString()});
+        };
     StreamMaker maker = m_identity ? m_identity->openDoor(std::move(rules)) : rules.makeCarrier;
     if (!m_servesOwnerOnly)
         return maker;

@@ -12,6 +12,8 @@
 
 namespace ringmaster {
 
+class LoginWatch;
+
 // Returns what the log repeats every hour: that the node is insecure, or that its certificate expires soon.
 std::vector<LogEntry> securityWarnings(const NodeSecurity& security, const QDateTime& now);
 
@@ -28,6 +30,9 @@ public:
     StreamMaker forHttp();
     StreamMaker forRedis();
     StreamMaker forAvro();
+
+    // The watch hears of the failed handshakes of clients. It must outlive their streams.
+    void reportRefusalsTo(LoginWatch& logins) { m_logins = &logins; }
 
     NodeSecurity security() const;
     // The hosts in the node's certificate.
@@ -47,6 +52,7 @@ private:
     const bool m_servesOwnerOnly;
     bool m_hasLoggedUnknownUser = false;
     Log& m_log;
+    LoginWatch* m_logins = nullptr;
     std::unique_ptr<TlsIdentity> m_identity; // null: no TLS
     DatagramKeys m_datagramKeys;
     QTimer m_warningTimer;

@@ -78,6 +78,7 @@ private:
     void serveUpgrades(VersionInUse inUse);
     Result<void> serveAvro();
     Result<void> serveRedis();
+    QJsonObject portsToProbe() const;
     void startDiscovery();
     QString announced(const HostPort& listening) const
     {
@@ -181,6 +182,7 @@ Result<void> NodeHost::Impl::open()
 
 void NodeHost::Impl::serveHttp()
 {
+    doors->reportRefusalsTo(access->logins());
     HttpServerOptions httpOptions = options.http;
     httpOptions.makeStream = doors->forHttp();
     httpOptions.tls = options.tls;
@@ -203,14 +205,19 @@ void NodeHost::Impl::serveHttp()
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
     httpOptions.writeFindings = [this](MetricWriter& to) { findings->writeMetrics(to); };
     http = std::make_unique<HttpServer>(*node, httpOptions);
-    findings = std::make_unique<HealthServices>(HealthServices::Ports{.node = *node,
-                                                                      .http = *http,
-                                                                      .clock = ports().clock,
-                                                                      .log = log,
-                                                                      .security = httpOptions.security,
-                                                                      .tls = options.tls,
-                                                                      .dataFolder = options.dataFolder,
-                                                                      .alertDelays = options.alertDelays});
+    findings = std::make_unique<HealthServices>(
+        HealthServices::Ports{.node = *node,
+                              .store = storeWithFaults(),
+                              .access = *access,
+                              .http = *http,
+                              .clock = ports().clock,
+                              .log = log,
+                              .security = httpOptions.security,
+                              .otherPorts = [this] { return portsToProbe(); },
+                              .isUpgrading = [this] { return protocol->isUpgrading(); },
+                              .tls = options.tls,
+                              .dataFolder = options.dataFolder,
+                              .alertDelays = options.alertDelays});
 }
 
 Result<void> NodeHost::Impl::controlAccess()
@@ -256,6 +263,26 @@ Result<void> NodeHost::Impl::serveRedis()
         .node = *node, .access = *access, .memory = http->clientMemory(), .log = log, .options = options};
     redis = std::make_unique<RedisService>(used, doors->forRedis());
     return redis->serve();
+}
+
+// Leaves out a port that only this machine reaches, and one that clients reach through a translation.
+QJsonObject NodeHost::Impl::portsToProbe() const
+{
+    const auto hostPortOf = [](const QString& address) {
+        return HostPort::parse(address).value_or(HostPort{});
+    };
+    const AnnouncedHttp beside{.listeningHost = hostPortOf(options.node.httpAddress).host,
+                               .announcedHost = hostPortOf(node->config().httpAddress).host};
+    QJsonObject ports;
+    const auto add = [&](const QString& name, const HostPort& listening) {
+        if (!isLoopbackHost(listening.host) || isLoopbackHost(beside.announcedHost))
+            ports.insert(name, announcedBesideHttp(listening, beside, options.advertisedHost));
+    };
+    if (redis && options.advertisedRedis.isEmpty())
+        add(QStringLiteral("redis"), hostPortOf(redis->server().listeningAddress()));
+    if (avro)
+        add(QStringLiteral("avro"), hostPortOf(avro->listeningAddress()));
+    return ports;
 }
 
 void NodeHost::Impl::startDiscovery()

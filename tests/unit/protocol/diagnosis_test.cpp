@@ -4,6 +4,7 @@
 #include "tests/support/paths/paths.h"
 
 #include <QFile>
+#include <QJsonDocument>
 #include <QRandomGenerator>
 #include <QTest>
 
@@ -37,6 +38,9 @@ public:
                                   .uptimeSeconds = 1000,
                                   .certificateExpires = snapshot.now.addYears(1)});
         }
+        for (int number = 1; number <= 5; ++number)
+            report((number % 5) + 1).probes = {
+                {.node = node(number).name, .port = client_port::http, .hasPassed = true}};
         serverOf(1).timerSet = snapshot.now.addDays(-30);
         serverOf(1).lastGoodBackup = snapshot.now.addSecs(-3600);
     }
@@ -50,6 +54,12 @@ public:
         std::optional<ServerReport>& server = report(number).server;
         return server ? *server : server.emplace();
     }
+    PortProbe& probeOf(int number) { return report((number % 5) + 1).probes.first(); }
+    void closePort(int number, qint64 failingMs = 5000)
+    {
+        probeOf(number) = {
+            .node = node(number).name, .port = client_port::http, .isClosed = true, .failingMs = failingMs};
+    }
     ManagedNode& node(int number) { return manager.nodes[number - 1]; }
 
     void lose(int number, ManagedNode::State state, qint64 silentMs = 60'000)
@@ -57,8 +67,10 @@ public:
         const QString name = node(number).name;
         node(number).state = state;
         snapshot.reports.removeIf([&name](const NodeReport& each) { return each.name == name; });
-        for (NodeReport& each : snapshot.reports)
+        for (NodeReport& each : snapshot.reports) {
             each.silentMs.insert(name, silentMs);
+            each.probes.removeIf([&name](const PortProbe& probe) { return probe.node == name; });
+        }
     }
     void fail(const FailingSlots& failing)
     {
@@ -75,7 +87,7 @@ public:
     }
 
     HealthSnapshot snapshot{.now = QDateTime::fromSecsSinceEpoch(1'800'000'000, utcZone)};
-    ManagerFacts manager{.isOnServers = true, .holdsAuthority = true};
+    ManagerFacts manager{.isOnServers = true, .holdsAuthority = true, .isAuthoritySaved = true};
 };
 
 // "critical server_down:db4,db5 replace; ..."
@@ -103,7 +115,7 @@ private Q_SLOTS:
         QCOMPARE(listOf(health), u""_s);
         QCOMPARE(health.verdict, u"All is well"_s);
         QCOMPARE(health.inOrder,
-                 u"Disks, stores, links, clocks, certificates, backups and restarts are in order."_s);
+                 u"Disks, stores, links, ports, clocks, certificates, backups and restarts are in order."_s);
         QVERIFY(!Shop().ofNodes().inOrder.contains(u"restarts"_s));
     }
 
@@ -456,10 +468,116 @@ private Q_SLOTS:
         }
     }
 
+    void aClosedPortIsCriticalWhenNoneIsOpen()
+    {
+        Shop shop;
+        shop.closePort(2, 0);
+        QCOMPARE(listOf(shop.ofManager()), u""_s);
+        QVERIFY(!shop.ofManager().inOrder.contains(u"ports"_s));
+        shop.closePort(2);
+        QCOMPARE(listOf(shop.ofManager()), u"warning port_closed:db2 none"_s);
+        for (int number = 1; number <= 5; ++number)
+            shop.closePort(number);
+        QCOMPARE(listOf(shop.ofManager()), u"critical port_closed:db1,db2,db3,db4,db5 none"_s);
+        QCOMPARE(shop.ofManager().verdict, u"Clients cannot connect"_s);
+        shop.report(3).wasProbed = true; // by a node whose report is missing
+        QCOMPARE(shop.ofNodes().severity(), FindingSeverity::Warning);
+    }
+
+    void aNodeWhoseProbesFailIsNamed()
+    {
+        Shop shop;
+        shop.probeOf(4) = {.node = u"n4"_s, .port = client_port::http, .failingMs = 5000};
+        QCOMPARE(listOf(shop.ofNodes()), u"critical requests_fail:db4 none"_s);
+        QVERIFY(!shop.ofNodes().inOrder.contains(u"ports"_s));
+    }
+
+    void nothingSaysThatEveryKeyIsServedWithoutProof()
+    {
+        const QList<std::function<void(Shop&)>> doubts{
+            [](Shop& shop) {
+                for (NodeReport& report : shop.snapshot.reports)
+                    report.probes = {{.node = report.name, .port = client_port::http}};
+            },
+            [](Shop& shop) { shop.report(1).probes.append({.node = u"n1"_s, .port = client_port::redis}); },
+            [](Shop& shop) { shop.report(2).freeBytes = 1000; },
+            [](Shop& shop) { shop.report(2).refusedLogins = {{.user = {}, .reason = {}, .count = 10}}; },
+            [](Shop& shop) {
+                shop.node(2).state = State::Paused;
+                shop.snapshot.reports.removeAt(1);
+            }};
+        for (const auto& doubt : doubts) {
+            for (const bool isOneLost : {false, true}) {
+                Shop shop;
+                if (isOneLost)
+                    shop.lose(5, State::Stopped);
+                doubt(shop);
+                const QByteArray said = QJsonDocument(toJson(shop.ofManager())).toJson();
+                QVERIFY2(!said.contains("Every key") && !said.contains("All is well"), said.constData());
+            }
+        }
+    }
+
+    void refusedLoginsAreGraverWithTimeAndWithARightSecret()
+    {
+        Shop shop;
+        const RefusedLogins few{.user = u"checkout"_s, .reason = u"its password is wrong"_s, .count = 5};
+        shop.report(1).refusedLogins = {few};
+        QCOMPARE(listOf(shop.ofNodes()), u""_s);
+        shop.report(2).refusedLogins = {few};
+        QCOMPARE(listOf(shop.ofNodes()), u"notice logins_refused:checkout none"_s);
+        shop.report(2).refusedLogins.first().lastingMs = 20'000;
+        QCOMPARE(listOf(shop.ofNodes()), u"warning logins_refused:checkout none"_s);
+        shop.report(1).refusedLogins.first().isProven = true;
+        QCOMPARE(listOf(shop.ofNodes()), u"critical logins_refused:checkout none"_s);
+    }
+
+    void aTokenOfAMonthWarnsBeforeItsEnd()
+    {
+        Shop shop;
+        const QDateTime& now = shop.snapshot.now;
+        shop.report(3).expiringTokens = {
+            {.id = u"7f"_s, .user = u"checkout"_s, .created = now.addDays(-27), .expires = now.addDays(3)}};
+        QCOMPARE(listOf(shop.ofNodes()), u"warning token_expires:checkout none"_s);
+        QVERIFY(shop.ofNodes().findings.first().remedy.advice.contains(u"token revoke 7f"_s));
+    }
+
+    void aDeletedBackupIsNotInOrder()
+    {
+        Shop shop;
+        shop.serverOf(2).missingBackup = shop.snapshot.now.addDays(-3); // it has stood in once
+        QCOMPARE(listOf(shop.ofManager()), u""_s);
+        shop.serverOf(1).missingBackup = std::exchange(shop.serverOf(1).lastGoodBackup, {});
+        QCOMPARE(listOf(shop.ofManager()), u"warning backup_missing:db1,db2 back_up"_s);
+        QVERIFY(!shop.ofManager().inOrder.contains(u"backups"_s));
+    }
+
+    void missingPrecautionsAreNoticesThatCanBeDismissed()
+    {
+        Shop shop;
+        shop.manager.isAuthoritySaved = false;
+        for (int number = 1; number <= 5; ++number)
+            shop.report(number).lacksAlerts = shop.report(number).isUpgrading =
+                shop.serverOf(number).lacksHandOver = true;
+        QCOMPARE(
+            listOf(shop.ofManager()),
+            u"notice upgrade_unfinished: finalize; notice no_alerts: set_alerts; notice authority_unsaved: "
+            "save_authority; notice backups_on_one_server:db1 none"_s);
+        QCOMPARE(shop.ofManager().verdict, u"Every key can be read and written"_s);
+        const QStringList codes{u"upgrade_unfinished"_s, u"no_alerts"_s, u"authority_unsaved"_s,
+                                u"backups_on_one_server"_s};
+        shop.report(4).dismissed = codes + QStringList{u"clock_skew"_s};
+        shop.report(4).dismissedRevision = 1;
+        QCOMPARE(shop.ofManager().verdict, u"All is well"_s);
+        QCOMPARE(shop.ofManager().dismissed, codes);
+        shop.report(3).clockAheadMs = 40'000;
+        QCOMPARE(listOf(shop.ofManager()), u"warning clock_skew:db3 none"_s);
+    }
+
     void aReportSurvivesItsJsonAndAStrangersDoesNotCount()
     {
         Shop shop;
-        shop.lose(5, State::Ended);
+        shop.lose(4, State::Ended);
         shop.serverOf(1).copy = {.ended = shop.snapshot.now, .hasFailed = true, .reason = u"refused"_s};
         HealthSnapshot taken{.cluster = u"shop"_s};
         taken.take(u"n1"_s, toJson(shop.report(1)), shop.snapshot.now);

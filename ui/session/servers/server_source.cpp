@@ -149,6 +149,7 @@ void ServerSource::checkHealth(const QList<Finding>& earlier, QObject* context,
     const ManagerView view{.record = m_facts.record,
                            .servers = m_facts.servers,
                            .holdsAuthority = m_facts.holdsAuthority,
+                           .isAuthoritySaved = isAuthoritySaved(m_folder),
                            .loginExpires = login.value(0).expires};
     ringmaster::checkHealth(m_client, view, earlier, context, std::move(done));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/login.h"
 
+#include "nodecore/server/access/login_watch.h"
 #include "nodecore/server/access/secrets.h"
 
 namespace ringmaster {
@@ -74,6 +75,8 @@ std::expected<PrincipalPtr, RespError> RespLogin::admit(Permission permission)
     const std::optional<AccessRefusal> refusal = client ? (*client)->refusalOf(permission) : client.error();
     if (!refusal)
         return *client;
+    if (client && (*client)->logins && (*client)->name.isEmpty())
+        (*client)->logins->noteMissingCredentials((*client)->origin.address);
     const char* word = "TRYAGAIN";
     if (refusal->word == ErrorWord::Forbidden)
         word = "NOPERM";

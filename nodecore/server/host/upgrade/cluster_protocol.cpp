@@ -65,6 +65,13 @@ void ClusterProtocol::followOwnData()
     }
 }
 
+bool ClusterProtocol::isUpgrading() const
+{
+    return std::ranges::any_of(members(), [this](const MemberProtocol& member) {
+        return member.offer && member.offer->newest > inUse();
+    });
+}
+
 void ClusterProtocol::finalize(Store::WriteDone done)
 {
     const Result<quint16> version = versionToFinalize(members());

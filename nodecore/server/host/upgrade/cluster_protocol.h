@@ -38,6 +38,8 @@ public:
 
     quint16 inUse() const { return m_durable.version; }
     std::vector<MemberProtocol> members() const; // by name, including this node
+    // True if a member that is reached speaks a newer version than the one in use.
+    bool isUpgrading() const;
     // Raises the version in use to the newest one of all members. Calls done when that is durable on this
     // node, or with the error of versionToFinalize() or of the store.
     void finalize(Store::WriteDone done);

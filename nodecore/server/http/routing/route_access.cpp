@@ -2,6 +2,7 @@
 #include "nodecore/server/http/routing/route_access.h"
 
 #include "nodecore/server/access/audit_log.h"
+#include "nodecore/server/access/login_watch.h"
 
 namespace ringmaster {
 
@@ -33,6 +34,11 @@ std::optional<HttpRefusal> refusalOfClient(const HttpRequest& request, const Rou
         client.refusalOf(route ? std::max(route->permission, least) : least);
     if (!refusal)
         return std::nullopt;
+    // Browsers and scanners ask for pages; only an application asks for keys.
+    const bool isForKeys =
+        route && (route->permission == Permission::ReadKeys || route->permission == Permission::WriteKeys);
+    if (client.logins && isForKeys && client.name.isEmpty())
+        client.logins->noteMissingCredentials(client.origin.address);
     if (client.audit && route && !client.name.isEmpty()) {
         const QJsonObject details{{"method"_L1, auditedText(request.method)},
                                   {"path"_L1, QLatin1StringView(route->path)}};

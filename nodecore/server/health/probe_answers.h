@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Answers the probes of other members with the work of a client's request: a read at a quorum, and a commit.
+//
+// The commit stays on this node's disk, and each node gets its own probes. A replicated write would prove no
+// more, and would keep a cluster at rest busy with hints, repair and backups. On the node's thread.
+#pragma once
+
+#include "nodecore/server/http/routing/route.h"
+
+#include <QDeadlineTimer>
+#include <QJsonObject>
+
+namespace ringmaster {
+
+class Node;
+class Store;
+
+class ProbeAnswers : public QObject {
+public:
+    // All must outlive this object.
+    struct Ports {
+        Node& node;
+        Store& store;
+        // The addresses at which other machines reach the further ports, by "redis" and "avro".
+        std::function<QJsonObject()> otherPorts;
+    };
+    explicit ProbeAnswers(Ports ports);
+
+    Route route();
+    // True if a probe has arrived during the last two rounds.
+    bool wasProbed() const { return !m_probedUntil.hasExpired(); }
+    // Commits now, so that the store notices a disk that something else has filled.
+    void commit(const std::function<void(const Result<void>&)>& done = {});
+
+private:
+    void answer(const HttpReply& reply);
+
+    Ports m_ports;
+    QDeadlineTimer m_probedUntil;
+    QDeadlineTimer m_nextCommit;
+    std::optional<QDeadlineTimer> m_commitDeadline; // while a commit runs
+};
+
+} // namespace ringmaster
