@@ -333,11 +333,11 @@ class Lane {
         }
     }
 
-    async #turn(signal) {
+    #turn(signal) {
         const { promise, resolve, reject } = Promise.withResolvers();
-        using _ = signal && addAbortListener(signal, () => this.#waiting.delete(resolve) && reject(signal.reason));
+        const listener = signal && addAbortListener(signal, () => this.#waiting.delete(resolve) && reject(signal.reason));
         this.#waiting.add(resolve);
-        return await promise;
+        return promise.finally(() => listener?.[Symbol.dispose]());
     }
 
     // A silent node, or one that refuses everything, must not cost each waiting call a timeout of its own.

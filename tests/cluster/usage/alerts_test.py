@@ -110,7 +110,8 @@ class Alerts(Usage):
 
     def test_each_receiver_gets_its_own_fields(self):
         self.serve()
-        for path, options, fields in [("/v1/spaces/A/messages", [], {"text"}), ("/services/T/B/x", [], {"text", "mrkdwn", "unfurl_links"}),
+        for path, options, fields in [("/v1/spaces/A/messages", [], {"text"}),
+                                      ("/services/T/B/x", [], {"text", "mrkdwn", "unfurl_links"}),
                                       ("/ops/", ["--format", "alertmanager"], {"labels", "annotations", "endsAt"})]:
             self.set_webhook(self.receiver.url(path), *options)
             self.said(0, "alerts", "test")

@@ -200,7 +200,7 @@ class RedisImport(Usage):
         self.box.spawn(["redis-server", settings, "--sentinel"], self.box.folder / "sentinel.log")
         wait_for("Sentinel watches", lambda: b"cmdstat_publish" in theirs("INFO", "commandstats"))
         sentinel, url = Resp(self.box, (self.box.host, port)), f"redis://:word@{self.box.host}:{port}/1"
-        theirs.pipeline([("MULTI",), ("SLAVEOF", "NO", "ONE"), ("CLIENT", "KILL", "TYPE", "normal"), ("EXEC",)])  # as in a failover
+        theirs.pipeline([("MULTI",), ("SLAVEOF", "NO", "ONE"), ("CLIENT", "KILL", "TYPE", "normal"), ("EXEC",)])  # a failover
         for address in url, self.url + "/1":
             report = self.report(0, address, "--dry-run", REDISCLI_AUTH="word")
             self.assertEqual((report["imported"], report["lacking_commands"], report["transactions"]), (1, {}, 0))
