@@ -23,6 +23,8 @@
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
+#include <QTcpServer>
+#include <QTcpSocket>
 #include <QTest>
 
 using namespace ringmaster;
@@ -128,6 +130,37 @@ private Q_SLOTS:
         QCOMPARE(shown(), QString());
         QCOMPARE(part<QWidget>("healthSectionButton")->accessibleName(), u"Health"_s);
         QCOMPARE(status->health(), Health::Good);
+    }
+
+    void aNoticeHasItsRemedyAndCanBeDismissedAndRecalled()
+    {
+        QTcpServer node;
+        QVERIFY(node.listen(QHostAddress::LocalHost));
+        QByteArray heard;
+        connect(&node, &QTcpServer::newConnection, &node, [&] {
+            QTcpSocket* link = node.nextPendingConnection();
+            connect(link, &QTcpSocket::readyRead, &node, [&heard, link] {
+                heard += link->readAll();
+                link->write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}");
+            });
+        });
+        m_source->nobody.setNodes({QUrl(u"http://127.0.0.1:%1"_s.arg(node.serverPort()))});
+        const Finding noAlerts{.code = FindingCode::NoAlerts,
+                               .severity = FindingSeverity::Notice,
+                               .title = u"No alerts are set"_s,
+                               .effect = u"Nobody is told when a server fails."_s,
+                               .remedy = {.action = RemedyAction::SetAlerts}};
+        m_source->nowHealth.dismissed = {u"no_backups"_s};
+        QVERIFY(tell({oldBackup(), noAlerts}));
+        keepScreenshot(*m_window, u"overview-notice"_s);
+        QVERIFY(shown().endsWith(u"[Set alerts…]"_s));
+        QList<QPushButton*> buttons = m_window->findChildren<QPushButton*>(u"dismissFinding"_s);
+        buttons.removeIf([](const QPushButton* button) { return !button->isVisible(); });
+        QCOMPARE(buttons.size(), 1);
+        buttons.first()->click();
+        QTRY_VERIFY(heard.contains("PUT /api/v1/findings/dismissed/no_alerts "));
+        part<QPushButton>("recallFindings")->click();
+        QTRY_VERIFY(heard.contains("DELETE /api/v1/findings/dismissed/no_backups "));
     }
 
     void aCalmVerdictEndsWithANodeAndALateOneKeepsAMessage()

@@ -115,7 +115,7 @@ void HealthWatch::take(ClusterHealth health)
         return;
     addFailedNewcomers(health, m_session.facts(), m_health.findings);
     const bool isSame = health.verdict == m_health.verdict && health.findings == m_health.findings &&
-                        health.inOrder == m_health.inOrder;
+                        health.inOrder == m_health.inOrder && health.dismissed == m_health.dismissed;
     m_health = std::move(health);
     if (!isSame)
         Q_EMIT changed();

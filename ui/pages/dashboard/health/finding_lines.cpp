@@ -93,6 +93,7 @@ QList<FindingLine> inShownOrder(const QList<FindingLine>& wanted, const QList<Fi
         line.sign = Health::Good;
         line.time = findingText("has ended");
         line.whyNot = findingText("This finding has ended.");
+        line.isDismissible = false;
     }
     for (const FindingLine& line : wanted) {
         if (const auto known = std::ranges::find(lines, line.id, &FindingLine::id); known != lines.end())

@@ -17,6 +17,7 @@ struct FindingLine {
     QString button = {}; // empty: there is none
     QString whyNot = {}; // why the button cannot be pressed now
     bool isPrimary = false;
+    bool isDismissible = false;
     friend bool operator==(const FindingLine&, const FindingLine&) = default;
 };
 

@@ -99,6 +99,7 @@ FindingRow* FindingList::takeRow(const QString& id)
         return m_rows.takeAt(known - m_rows.begin());
     auto* row = new FindingRow(m_theme, widget());
     connect(row, &FindingRow::pressed, this, [this, id] { Q_EMIT pressed(id); });
+    connect(row, &FindingRow::dismissed, this, [this, id] { Q_EMIT dismissed(id); });
     return row;
 }
 

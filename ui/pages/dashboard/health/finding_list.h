@@ -28,6 +28,7 @@ public:
 
 Q_SIGNALS:
     void pressed(const QString& id);
+    void dismissed(const QString& id);
     void rowsChanged();
 
 protected:

@@ -36,6 +36,7 @@ FindingRow::FindingRow(const Theme& theme, QWidget* parent)
     , m_severity(makeLabel({}, QStringLiteral("secondary"), this))
     , m_time(makeLabel({}, QStringLiteral("secondary"), this))
     , m_button(makeButton({}, this, "findingButton"))
+    , m_dismiss(makeButton(tr("Dismiss"), this, "dismissFinding"))
 {
     m_text->setProperty("tone", QStringLiteral("quiet"));
     for (QLabel* label : {m_title, m_text}) {
@@ -51,6 +52,8 @@ FindingRow::FindingRow(const Theme& theme, QWidget* parent)
     keepsRoom.setRetainSizeWhenHidden(true);
     m_button->setSizePolicy(keepsRoom);
     connect(m_button, &QPushButton::clicked, this, &FindingRow::pressed);
+    m_dismiss->setToolTip(tr("Hide findings of this kind, for everybody who looks at the cluster"));
+    connect(m_dismiss, &QPushButton::clicked, this, &FindingRow::dismissed);
 
     auto* times = new QVBoxLayout;
     times->addStrut(leastTimeWidth);
@@ -63,6 +66,7 @@ FindingRow::FindingRow(const Theme& theme, QWidget* parent)
     content->setSpacing(12);
     content->addWidget(m_sign, 0, Qt::AlignTop);
     content->addLayout(stacked(m_title, m_text), 1);
+    content->addWidget(m_dismiss, 0, Qt::AlignVCenter);
     content->addLayout(times);
     content->addLayout(acts);
     QVBoxLayout* layout = bareColumn(this, 0);
@@ -86,6 +90,8 @@ void FindingRow::setLine(const FindingLine& line)
     m_button->setVisible(!line.button.isEmpty());
     setLook(m_button, "kind", line.isPrimary ? QStringLiteral("primary") : QString());
     setAllowed(m_button, line.whyNot);
+    m_dismiss->setAccessibleDescription(line.title);
+    m_dismiss->setVisible(line.isDismissible);
 }
 
 void FindingRow::setFirst(bool isFirst)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One finding: its sign, its title and text, its time, and at most one button.
+// One finding: its sign, its title and text, its time, the button of its remedy, and one to dismiss it.
 #pragma once
 
 #include "ui/pages/dashboard/health/finding_lines.h"
@@ -30,6 +30,7 @@ public:
 
 Q_SIGNALS:
     void pressed();
+    void dismissed();
 
 private:
     FindingLine m_line;
@@ -40,6 +41,7 @@ private:
     QLabel* m_severity;
     QLabel* m_time;
     QPushButton* m_button;
+    QPushButton* m_dismiss;
 };
 
 } // namespace ringmaster

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/health/health_overview.h"
 
-#include "nodecore/admin/health/remedies.h"
 #include "nodecore/protocol/health/finding.h"
-#include "nodecore/protocol/route.h"
 #include "ui/pages/dashboard/health/finding_list.h"
+#include "ui/pages/dashboard/health/remedy_acts.h"
 #include "ui/pages/page.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/health/health_watch.h"
@@ -14,10 +13,8 @@
 #include "ui/theme/focus.h"
 #include "ui/theme/layouts.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QButtonGroup>
-#include <QCoreApplication>
 #include <QPushButton>
 
 #include <algorithm>
@@ -25,93 +22,6 @@
 namespace ringmaster {
 
 namespace {
-
-QString remedyText(const char* text)
-{
-    return QCoreApplication::translate("Remedies", text);
-}
-
-std::optional<NodeAct> nodeCommandFor(const Remedy& remedy)
-{
-    if (remedy.action == RemedyAction::StartNodes)
-        return NodeAct::Start;
-    if (remedy.action == RemedyAction::ResumeNodes)
-        return NodeAct::Resume;
-    return std::nullopt;
-}
-
-// A job's own dialog tells of the loss.
-bool needsConsent(const Remedy& remedy)
-{
-    return (remedy.losesData && !jobFor(remedy)) || remedy.action == RemedyAction::AcceptLoss;
-}
-
-// Each member that has lost writes must be told. The others have nothing to accept, and agree.
-void acceptLossOnMembers(const PageContext& context, QWidget* parent)
-{
-    const auto accept = [](NodeClient& member, QObject* call, ClientCallback<QJsonObject> done) {
-        member.post(route::acceptLoss, {}, call, std::move(done));
-    };
-    const auto report = [context](const MemberAnswers<QJsonObject>& answers) {
-        context.session.health().checkSoon();
-        QString why = answers.isEmpty() ? remedyText("No node answers.") : QString();
-        for (const auto& [member, answer] : answers) {
-            if (!answer)
-                why = remedyText("%1: %2").arg(member, answer.error().message);
-        }
-        context.say(why.isEmpty()
-                        ? remedyText("The loss is accepted. What is lost reads as absent from now on.")
-                        : remedyText("The loss is not accepted everywhere. %1").arg(why));
-    };
-    ClusterSource& source = context.session.source();
-    source.askReachable<QJsonObject>(source.snapshot().members, parent, accept, report);
-}
-
-void runRemedy(const Remedy& remedy, const PageContext& context, QWidget* parent)
-{
-    if (remedy.action == RemedyAction::AcceptLoss)
-        return acceptLossOnMembers(context, parent);
-    if (const std::optional<NodeAct> command = nodeCommandFor(remedy)) {
-        for (const QString& node : remedy.targets)
-            context.commandNode(*command, node);
-    } else if (const std::optional<JobRequest> job = jobFor(remedy)) {
-        context.askJob(*job);
-    }
-}
-
-// Returns the text of a finding's button; empty if the window can only give the advice.
-QString buttonFor(const Remedy& remedy, const ClusterSource& source)
-{
-    const bool opensDialog = jobFor(remedy) || remedy.action == RemedyAction::AcceptLoss;
-    if (!source.managesProcesses() || (!opensDialog && !nodeCommandFor(remedy)))
-        return {};
-    const QString label = visibleText(labelFor(remedy));
-    return opensDialog || remedy.losesData ? remedyText("%1…").arg(label) : label;
-}
-
-// Returns why the button cannot be pressed now; empty if it can.
-QString whyNotFollow(const Remedy& remedy, Session& session)
-{
-    if (session.jobs().isBusy())
-        return remedyText("A job is running. The page Servers shows it.");
-    return remedy.action == RemedyAction::AcceptLoss ? whyNot(session.source(), UserRole::Admin) : QString();
-}
-
-// If the remedy loses data, asks first. parent: of the question; it must not outlive the context.
-void followRemedy(const Finding& finding, const PageContext& context, QWidget* parent)
-{
-    const Remedy& remedy = finding.remedy;
-    if (!needsConsent(remedy))
-        return runRemedy(remedy, context, parent);
-    const QString label = visibleText(labelFor(remedy));
-    const Danger danger{.question = remedyText("%1, and give up data?").arg(label),
-                        .consequence = remedyText("%1. %2\n\n%3")
-                                           .arg(visibleText(finding.title), visibleText(finding.effect),
-                                                visibleText(remedy.advice)),
-                        .act = label};
-    DangerPrompt::ask(danger, context.session.mark(), parent,
-                      [remedy, context, parent] { runRemedy(remedy, context, parent); });
-}
 
 constexpr qsizetype mostPastRows = 100;
 
@@ -147,6 +57,11 @@ QLayout* HealthOverview::buildVerdict()
     layout->setSpacing(6);
     layout->addWidget(m_verdict);
     layout->addWidget(m_recent, 1);
+    m_recall = makeButton({}, this, "recallFindings");
+    connect(m_recall, &QPushButton::clicked, this, [this] {
+        changeDismissals(m_context.session.health().health().dismissed, Dismissal::Recall, m_context, this);
+    });
+    layout->addWidget(m_recall);
     layout->addSpacing(6);
     auto* group = new QButtonGroup(this);
     for (QPushButton* button : {m_presentButton, m_pastButton}) {
@@ -170,6 +85,9 @@ QWidget* HealthOverview::buildCard()
     m_list = new FindingList(m_context.theme, card);
     m_list->setObjectName(QStringLiteral("findings"));
     connect(m_list, &FindingList::pressed, this, &HealthOverview::press);
+    connect(m_list, &FindingList::dismissed, this, [this](const QString& id) {
+        changeDismissals({id.section(u':', 0, 0)}, Dismissal::Dismiss, m_context, this);
+    });
     connect(m_list, &FindingList::rowsChanged, this, &HealthOverview::followRows);
     m_rule = makeRule("across", card);
     m_footer = new ElidedLabel(QStringLiteral("body"), card);
@@ -207,6 +125,8 @@ QList<FindingLine> HealthOverview::presentLines(const QDateTime& now) const
         FindingLine line = lineOf(finding, now);
         line.button = buttonFor(finding.remedy, m_context.session.source());
         line.whyNot = whyNotFollow(finding.remedy, m_context.session);
+        line.isDismissible =
+            finding.isDismissible() && whyNot(m_context.session.source(), UserRole::Operator).isEmpty();
         // The findings come in the order in which to mend them.
         line.isPrimary = lines.isEmpty() && finding.severity != FindingSeverity::Notice && !finding.isPlanned;
         lines.append(line);
@@ -226,6 +146,10 @@ void HealthOverview::refresh()
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const QList<Episode> ended = endedEpisodes();
     showVerdict();
+    const QStringList& dismissed = m_context.session.health().health().dismissed;
+    m_recall->setText(tr("Recall %1 dismissed").arg(dismissed.size()));
+    m_recall->setToolTip(dismissed.join(QStringLiteral(", ")).toHtmlEscaped());
+    m_recall->setVisible(!dismissed.isEmpty());
     m_recent->setWhole(recentWords(ended, now), Qt::ElideRight);
     showFooter(ended.size());
     if (!m_pastButton->isChecked())

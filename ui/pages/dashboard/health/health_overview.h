@@ -47,6 +47,7 @@ private:
     ElidedLabel* m_recent = nullptr;
     QPushButton* m_presentButton = nullptr;
     QPushButton* m_pastButton = nullptr;
+    QPushButton* m_recall = nullptr;
     FindingList* m_list = nullptr;
     QFrame* m_rule = nullptr;
     ElidedLabel* m_footer = nullptr;
