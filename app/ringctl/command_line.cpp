@@ -398,7 +398,14 @@ ExitCode runCommandLine(const QStringList& arguments)
         return usage(noSuchCommand(commands, words) + u" See \"ringctl --help\"."_s,
                      arguments.contains(u"--json"_s));
     }
-    return run(*command, before + rest.mid(command->name.split(u' ').size()));
+    Command watched = *command;
+    bool hasRun = false;
+    watched.run = [&](const Invocation& in) {
+        hasRun = true;
+        return command->run(in);
+    };
+    const ExitCode code = run(watched, before + rest.mid(command->name.split(u' ').size()));
+    return hasRun || code == ExitCode::Ok ? code : command->exitCodeOfMistakes.value_or(code);
 }
 
 } // namespace ringmaster::ctl

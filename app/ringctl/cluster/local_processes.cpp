@@ -3,6 +3,7 @@
 
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/node_states.h"
+#include "app/ringctl/health/verdict.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/client/snapshot_builder.h"
@@ -191,16 +192,25 @@ ExitCode showLocalCluster(const Invocation& in)
         (*cluster)->learnMembers([&loop] { loop.quit(); });
         loop.exec();
     }
-    if (in.json)
-        printJson(clusterJson(**cluster));
-    else
+    QList<QUrl> urls;
+    for (const NodeProcess* node : (*cluster)->nodes())
+        urls.append(urlOfAddress(node->spec().httpAddress));
+    const ClusterHealth health =
+        awaitHealth(urls, {.localProcesses = localProcessesIn((*cluster)->spec().folder)});
+    if (in.json) {
+        QJsonObject object = clusterJson(**cluster);
+        object.insert(u"health"_s, toJson(health));
+        printJson(object);
+    } else {
         printCluster(**cluster);
+        print(verdictText(health));
+    }
     const auto& nodes = (*cluster)->nodes();
     const bool allServe = std::all_of(nodes.begin(), nodes.end(), [&cluster](const NodeProcess* node) {
         return node->state() == ProcessState::Serving || node->isOutsideRing() ||
                (*cluster)->isRemoved(*node);
     });
-    return allServe ? ExitCode::Ok : ExitCode::Failed;
+    return allServe && !health.keepsClientsOut() ? ExitCode::Ok : ExitCode::Failed;
 }
 
 ExitCode actOnLocalNode(const Invocation& in, NodeAct act)

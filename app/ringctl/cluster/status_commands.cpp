@@ -2,6 +2,7 @@
 // status, ring.
 #include "app/ringctl/cluster/status_report.h"
 #include "app/ringctl/cluster/version_report.h"
+#include "app/ringctl/health/verdict.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
@@ -70,6 +71,7 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
                         .backlogs = {stats},
                         .stores = StoreReport::of(snapshot->members),
                         .network = NetworkReport::of(*snapshot, stats),
+                        .health = awaitHealth(in.nodes, {}),
                         .builds = buildsOf(stats)};
     if (const auto versions = versionsOf(client))
         report.versions = *versions;

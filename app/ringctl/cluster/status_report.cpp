@@ -2,6 +2,7 @@
 #include "app/ringctl/cluster/status_report.h"
 
 #include "app/ringctl/cluster/version_report.h"
+#include "app/ringctl/health/verdict.h"
 #include "app/ringctl/keys/index_commands.h"
 #include "app/ringctl/keys/strict_commands.h"
 #include "app/ringctl/parts/member_calls.h"
@@ -85,7 +86,8 @@ bool hasOneBuild(const StatusReport& report)
 
 bool StatusReport::isWhole() const
 {
-    return availability.isWhole() && snapshot.refusedByMembers.isEmpty() && !stores.awaitsAcceptance();
+    return availability.isWhole() && snapshot.refusedByMembers.isEmpty() && !stores.awaitsAcceptance() &&
+           !health.keepsClientsOut();
 }
 
 QString StatusReport::text(const Invocation& in) const
@@ -123,14 +125,17 @@ QString StatusReport::text(const Invocation& in) const
     if (!snapshot.refusedByMembers.isEmpty())
         parts.append(u"No member accepts %1, so %1 serves no requests: use another node. %2"_s.arg(
             snapshot.answeredBy, snapshot.refusedByMembers));
-    else
-        parts.append(network.sentence.isEmpty() ? availability.sentence : network.sentence);
+    else if (!network.sentence.isEmpty())
+        parts.append(network.sentence);
+    else if (!availability.isWhole() || !health.doubtsService) // the quorums alone do not prove service
+        parts.append(availability.sentence);
     parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
     parts += integrations.lines();
     parts += backlogs.lines();
     if (const QString upgrade = versions ? upgradeText(*versions) : QString(); !upgrade.isEmpty())
         parts.append(upgrade);
+    parts.append(verdictText(health));
     if (const QString transfers = transfersText(progress); !transfers.isEmpty())
         parts.append(u'\n' + transfers);
     return parts.join(u'\n');
@@ -176,7 +181,8 @@ QJsonObject StatusReport::json() const
                        {u"stood_in_slots"_s, availability.stoodInSlots},
                        {u"summary"_s, availability.sentence},
                        {range_word::indexedPrefixes, prefixesJson(snapshot.indexed)},
-                       {u"sides"_s, network.sidesJson()}};
+                       {u"sides"_s, network.sidesJson()},
+                       {u"health"_s, toJson(health)}};
     if (availability.strictSlots) {
         object.insert(strict_word::prefixes, strictPrefixesJson(snapshot.strict));
         object.insert(strict_word::slotsServed, *availability.strictSlots);
@@ -198,6 +204,8 @@ QString StatusReport::fingerprint() const
     QStringList parts{snapshot.cluster, snapshot.refusedByMembers, availability.sentence,
                       integrations.fingerprint(), network.fingerprint()};
     parts += backlogs.fingerprint();
+    for (const Finding& finding : health.findings)
+        parts += finding.identity();
     parts += indexedPrefixesLine(snapshot.indexed);
     parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());

@@ -12,6 +12,7 @@
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/protocol/answers/ring_change.h"
+#include "nodecore/protocol/health/finding.h"
 
 #include <QJsonObject>
 
@@ -27,7 +28,8 @@ struct StatusReport {
     StoreReport stores = {};
     NetworkReport network = {};
     std::optional<ClusterVersions> versions = {}; // nothing from an older node
-    QMap<QString, QString> builds = {};           // by name, of the nodes that report one
+    ClusterHealth health = {};
+    QMap<QString, QString> builds = {}; // by name, of the nodes that report one
 
     // True if every key can be read and written, also through the node that answered.
     bool isWhole() const;

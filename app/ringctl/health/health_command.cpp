@@ -4,6 +4,7 @@
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/health/local_health.h"
 #include "app/ringctl/health/past_findings.h"
+#include "app/ringctl/health/verdict.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/job_command.h"
@@ -48,6 +49,8 @@ QString healthText(const ClusterHealth& health, const QString& folder)
     for (const Finding& finding : health.findings)
         paragraphs.append(findingText(finding, health.time, folder));
     paragraphs.append(health.inOrder);
+    if (!health.dismissed.isEmpty())
+        paragraphs.append(u"Dismissed: %1."_s.arg(health.dismissed.join(u", "_s)));
     paragraphs.removeAll(QString());
     return paragraphs.join(u"\n\n"_s);
 }
@@ -96,16 +99,27 @@ ExitCode failToCheck(const Invocation& in, const Error& error)
     return exitWith(HealthExit::Unknown);
 }
 
-ClusterHealth awaitHealth(const QList<QUrl>& nodes, const ManagerView& view)
+ExitCode changeDismissal(const Invocation& in, const QList<QUrl>& nodes)
 {
+    const bool dismisses = in.isSet(u"dismiss"_s);
+    const QString code = in.value(dismisses ? u"dismiss"_s : u"recall"_s);
     NodeClient client(nodes);
-    return await<ClusterHealth>(
-               [&](QObject* context, auto done) { checkHealth(client, view, {}, context, done); })
-        .value_or(ClusterHealth());
+    const auto answer = await<QJsonObject>([&](QObject* context, auto done) {
+        setDismissal(client, code, dismisses ? Dismissal::Dismiss : Dismissal::Recall, context, done);
+    });
+    if (!answer)
+        fail(answer.error(), in.json);
+    else if (in.json)
+        printJson(*answer);
+    else
+        print((dismisses ? u"dismissed "_s : u"recalled "_s) + code);
+    return exitWith(answer ? HealthExit::Ok : HealthExit::Unknown);
 }
 
 ExitCode showFindings(const Invocation& in, const QList<QUrl>& nodes, const ManagerView& view)
 {
+    if (in.isSet(u"dismiss"_s) || in.isSet(u"recall"_s))
+        return changeDismissal(in, nodes);
     if (!in.isSet(u"history"_s))
         return showHealth(in, awaitHealth(nodes, view));
     const ClientResult<void> printed = printPastFindings(nodes, in.json);
@@ -147,6 +161,10 @@ ExitCode healthInFolder(const Invocation& in)
 
 ExitCode health(const Invocation& in)
 {
+    if (QList{in.isSet(u"local"_s), in.isSet(u"history"_s), in.isSet(u"dismiss"_s), in.isSet(u"recall"_s)}
+            .count(true) > 1)
+        return failToCheck(
+            in, {ErrorCode::Malformed, u"Give only one of --local, --history, --dismiss and --recall."_s});
     if (in.isSet(u"local"_s))
         return checkLocalNodes(in);
     if (!in.folder.isEmpty())
@@ -168,14 +186,18 @@ QList<Command> healthCommands()
              u"The findings stand in the order in which to mend them. With --dir, the servers and processes "
              "are looked at too, and each remedy is a command; SPARE stands for new servers.\n"
              "The exit code is that of a monitoring plugin: 0 without a warning, 1 after a warning, 2 if "
-             "requests fail or no node answers, and 3 if the check cannot be made."_s,
+             "requests fail or no node answers, and 3 if the check cannot be made or an option is wrong."_s,
          .options =
              {{u"history"_s,
                u"List the findings of the last week, as the nodes remember them. The exit code is then 0 or 3."_s},
+              {u"dismiss"_s, u"Hide the findings with this code, such as no_alerts, in the whole cluster."_s,
+               u"CODE"_s},
+              {u"recall"_s, u"Show dismissed findings again."_s, u"CODE"_s},
               {u"local"_s,
                u"Ask only whether the ringnode processes of this machine or container serve. It needs no address and no credentials. The exit code is then 0 or 1."_s}},
          .run = health,
-         .asksNodes = false}};
+         .asksNodes = false,
+         .exitCodeOfMistakes = exitWith(HealthExit::Unknown)}};
 }
 
 } // namespace ringmaster::ctl

@@ -12,6 +12,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace ringmaster {
 class ServerShell;
@@ -60,6 +61,8 @@ struct Command {
     QStringList repeatable = {}; // the options that may have several values
     // Names the commands that this one is mistaken for. Its help and its usage errors show this sentence.
     QString signpost = {};
+    // Replaces the exit code of each failure before `run`, for a command whose codes mean something else.
+    std::optional<ExitCode> exitCodeOfMistakes = {};
 };
 
 // -y, --yes

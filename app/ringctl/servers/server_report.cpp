@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/servers/server_report.h"
 
+#include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/node_states.h"
+#include "app/ringctl/health/verdict.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/ssh_prompt.h"
 #include "nodecore/admin/health/server_survey.h"
-#include "nodecore/admin/servers/backup_duty.h"
-#include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/cluster_login.h"
-#include "nodecore/admin/servers/jobs/server_checks.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/record_json.h"
 #include "nodecore/admin/servers/server_agent.h"
@@ -29,7 +28,6 @@ struct NodeLine {
     NodeRecord node;
     ServerStatus server;
     ProcessStatus process;
-    bool lacksTimer = false; // for backups
     bool serves = false;
     QString trouble; // of a process that runs
 };
@@ -139,7 +137,7 @@ QString backupsLine(const ClusterRecord& record, const std::optional<BackupResul
         record.backup
             ? u"Backups: %1 on %2, %3 kept."_s.arg(record.backup->when, record.backup->servers.join(u", "_s))
                   .arg(record.backup->keep)
-            : u"No backups are scheduled; see \"ringctl cluster schedule\"."_s;
+            : QString();
     if (!last)
         return schedule;
     const QString when = last->ended.toUTC().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s);
@@ -154,12 +152,6 @@ void printServers(const ClusterRecord& record, const QList<NodeLine>& reports)
     for (const NodeLine& report : reports) {
         rows.append(rowOf(report));
         lines << problemOf(report) << report.process.rebootRemedy;
-        if (report.server.answers && report.server.freeBytes < leastBytesForNode)
-            lines << u"WARNING: the disk of %1 is almost full."_s.arg(report.server.server);
-        if (report.lacksTimer && !record.unfinished)
-            lines
-                << u"WARNING: %1 has lost its timer, and makes no backups. \"ringctl cluster start\" sets it again."_s
-                       .arg(report.server.server);
         if (report.node.settings != record.settings && !record.unfinished)
             lines
                 << u"%1 has other settings than the cluster, from a job that was given up. The next \"ringctl cluster configure\" evens them out."_s
@@ -177,7 +169,7 @@ void printServers(const ClusterRecord& record, const QList<NodeLine>& reports)
     });
     if (!settings.isEmpty())
         lines << u"Settings: "_s + settings.join(u", "_s);
-    lines << backupsLine(record, lastBackupOf(reports));
+    lines << backupsLine(record, lastBackupOf(reports)).trimmed();
     if (record.unfinished)
         lines << u"A job runs or is unfinished: %1. \"ringctl cluster continue\" finishes it."_s.arg(
             titleOf(*record.unfinished));
@@ -195,28 +187,35 @@ ExitCode showServers(const Invocation& in)
     if (!record)
         return fail(record.error(), in.json);
     const std::shared_ptr<ServerShell> shell = terminalShell(record->sshConfig);
-    const QMap<QString, ServerFindings> found = lookAtServers(*shell, folder, *record);
-    for (const ServerFindings& server : found)
-        mendLogin(*shell, folder, *record, server);
+    const ManagerView view = surveyServers(*shell, folder, *record);
+    record = view.record.value_or(*record);
     QList<NodeLine> reports;
     for (const NodeRecord& node : record->activeNodes()) {
-        const ServerFindings server = found.value(node.server);
+        const ServerStatus& server = *std::ranges::find(view.servers, node.server, &ServerStatus::server);
         reports.append({.node = node,
-                        .server = server.status,
-                        .process = server.processOf(node.name, record->id),
-                        .lacksTimer = server.clusterId == record->id && !server.hasTimer &&
-                                      BackupDuty(*record, node.server).needsTimer(),
+                        .server = server,
+                        .process = *std::ranges::find(server.nodes, node.name, &ProcessStatus::node),
                         .trouble = {}});
     }
     const Result<SharedCredentials> login = Credentials::load(loginFilesIn(folder));
     inParallel(reports.size(), [&, all = reports.data()](qsizetype index) {
         askWhetherItServes(all[index], *shell, *record, login);
     });
-    if (in.json)
-        printJson(serversJson(folder, *record, reports));
-    else
+    Invocation asking = in;
+    asking.folder = folder;
+    asking.nodes = record->urls();
+    std::ignore = useCredentials(asking, PasswordPrompt::Never); // a login that has expired is a finding
+    const ClusterHealth health = awaitHealth(asking.nodes, view);
+    if (in.json) {
+        QJsonObject object = serversJson(folder, *record, reports);
+        object.insert(u"health"_s, toJson(health));
+        printJson(object);
+    } else {
         printServers(*record, reports);
-    return std::ranges::all_of(reports, &NodeLine::serves) ? ExitCode::Ok : ExitCode::Failed;
+        print(verdictText(health));
+    }
+    const bool allServe = std::ranges::all_of(reports, &NodeLine::serves) && !health.keepsClientsOut();
+    return allServe ? ExitCode::Ok : ExitCode::Failed;
 }
 
 } // namespace ringmaster::ctl

@@ -251,4 +251,12 @@ void checkHealth(NodeClient& client, const ManagerView& view, const QList<Findin
     check->askForReports(nodes);
 }
 
+void setDismissal(NodeClient& client, const QString& code, Dismissal wanted, QObject* context,
+                  ClientCallback<QJsonObject> done)
+{
+    const QByteArray path = route::filled(route::dismissedFinding, QUrl::toPercentEncoding(code));
+    client.send(wanted == Dismissal::Dismiss ? "PUT" : "DELETE", QString::fromLatin1(path), {}, context,
+                std::move(done));
+}
+
 } // namespace ringmaster

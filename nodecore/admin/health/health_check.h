@@ -5,13 +5,12 @@
 
 #include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/admin/servers/server_status.h"
+#include "nodecore/client/node_client.h"
 #include "nodecore/protocol/health/finding.h"
 
 #include <QObject>
 
 namespace ringmaster {
-
-class NodeClient;
 
 // What the caller knows besides the nodes' answers. All empty for a cluster that it has only connected to.
 struct ManagerView {
@@ -27,5 +26,10 @@ struct ManagerView {
 // whose findings keep their start. `done` does not run after the end of the client or of the context.
 void checkHealth(NodeClient& client, const ManagerView& view, const QList<Finding>& earlier, QObject* context,
                  std::function<void(ClusterHealth)> done);
+
+enum class Dismissal : std::uint8_t { Dismiss, Recall };
+// Hides the findings with this code in the whole cluster, or shows them again.
+void setDismissal(NodeClient& client, const QString& code, Dismissal wanted, QObject* context,
+                  ClientCallback<QJsonObject> done);
 
 } // namespace ringmaster

@@ -236,15 +236,13 @@ QString verdictOf(const ClusterHealth& health, const Evidence& evidence)
         return u"All requests fail"_s;
     if (!failing.isAny() && anyHasCode(health.findings, {FindingCode::WritesLost}))
         return u"Writes may be lost"_s;
-    if (std::ranges::any_of(health.findings, [](const Finding& finding) {
-            return finding.code == FindingCode::PortClosed && finding.severity == FindingSeverity::Critical;
-        }))
+    if (health.keepsClientsOut())
         return u"Clients cannot connect"_s;
     if (health.severity() == FindingSeverity::Critical)
         return u"Some requests fail"_s;
     if (health.severity() == FindingSeverity::Warning)
         return u"The cluster serves, but needs attention"_s;
-    if (!isServiceProven(health.findings, evidence))
+    if (health.doubtsService)
         return u"It is not known yet whether clients are served"_s;
     return health.findings.isEmpty() ? u"All is well"_s : u"Every key can be read and written"_s;
 }
@@ -351,7 +349,8 @@ ClusterHealth diagnose(const HealthSnapshot& snapshot)
                          .verdict = {},
                          .findings = findings,
                          .inOrder = inOrder,
-                         .dismissed = dismissed};
+                         .dismissed = dismissed,
+                         .doubtsService = evidence.view != nullptr && !isServiceProven(findings, evidence)};
     health.verdict = verdictOf(health, evidence);
     return health;
 }

@@ -14,6 +14,13 @@ std::optional<FindingSeverity> ClusterHealth::severity() const
     return std::ranges::max(findings, {}, &Finding::severity).severity;
 }
 
+bool ClusterHealth::keepsClientsOut() const
+{
+    return std::ranges::any_of(findings, [](const Finding& finding) {
+        return finding.code == FindingCode::PortClosed && finding.severity == FindingSeverity::Critical;
+    });
+}
+
 QJsonObject toJson(const Finding& finding)
 {
     const Remedy& remedy = finding.remedy;
@@ -43,7 +50,8 @@ QJsonObject toJson(const ClusterHealth& health)
             {u"verdict"_s, health.verdict},
             {u"findings"_s, findings},
             {u"in_order"_s, health.inOrder},
-            {u"dismissed"_s, QJsonArray::fromStringList(health.dismissed)}};
+            {u"dismissed"_s, QJsonArray::fromStringList(health.dismissed)},
+            {u"doubts_service"_s, health.doubtsService}};
 }
 
 std::optional<Finding> findingFrom(const QJsonObject& object)
@@ -77,7 +85,8 @@ std::optional<ClusterHealth> healthFrom(const QJsonObject& object)
                          .verdict = text(object["verdict"_L1]),
                          .findings = {},
                          .inOrder = text(object["in_order"_L1]),
-                         .dismissed = texts(object["dismissed"_L1])};
+                         .dismissed = texts(object["dismissed"_L1]),
+                         .doubtsService = object["doubts_service"_L1].toBool()};
     const QJsonValue findings = object["findings"_L1];
     if (!health.time.isValid() || !findings.isArray() || findings.toArray().size() > mostItems)
         return std::nullopt;

@@ -48,9 +48,13 @@ struct ClusterHealth {
     QList<Finding> findings;    // in the order in which to mend them: causes come before their effects
     QString inOrder;            // a sentence that names what was checked and is well; may be empty
     QStringList dismissed = {}; // the codes of the findings that hold, and that an operator has dismissed
+    // Something besides the quorums, such as a closed port, keeps clients from being served, or may do so.
+    bool doubtsService = false;
 
     // The gravest severity; nothing without findings.
     std::optional<FindingSeverity> severity() const;
+    // True if the HTTP ports of all nodes are closed.
+    bool keepsClientsOut() const;
     friend bool operator==(const ClusterHealth&, const ClusterHealth&) = default;
 };
 

@@ -70,10 +70,11 @@ void ProbeAnswers::commit(const std::function<void(const Result<void>&)>& done)
     m_ports.store.write(std::move(batch), [self = QPointer(this), end](const Result<void>& written) {
         if (!self)
             return;
-        self->m_commitDeadline.reset();
-        self->m_nextCommit.setRemainingTime(betweenProbeCommits);
         // A full disk has a finding of its own, and the other replicas take the node's writes.
-        end(!written && written.error().code == ErrorCode::ReadOnly ? Result<void>() : written);
+        const bool isSound = written || written.error().code == ErrorCode::ReadOnly;
+        if (!std::exchange(self->m_commitDeadline, {}).value_or(QDeadlineTimer()).hasExpired() && isSound)
+            self->m_nextCommit.setRemainingTime(betweenProbeCommits);
+        end(isSound ? Result<void>() : written);
     });
 }
 

@@ -134,6 +134,28 @@ private Q_SLOTS:
         QCOMPARE(QDir(m_cluster.path(u"damaged"_s), u"*.manifest"_s).count(), 0);
     }
 
+    void aDamagedOrDeletedBackupIsAFindingUntilTheNextOne()
+    {
+        const auto isFound = [this] {
+            return ringctlOn(m_cluster, {u"health"_s}).text.contains(u"backup_missing"_s);
+        };
+        QTRY_VERIFY(isFound());
+        VERIFY_DONE(m_cluster.run({.kind = JobKind::BackUp}));
+        QTRY_VERIFY(!isFound());
+        QVERIFY(QDir(m_cluster.pathOn(u"db2"_s, u"backups"_s)).removeRecursively());
+        QVERIFY(!statusOn(u"db2"_s).lastGoodBackup.isValid());
+        QTRY_VERIFY(isFound());
+        VERIFY_DONE(m_cluster.run({.kind = JobKind::BackUp}));
+        QTRY_VERIFY(!isFound());
+    }
+
+    void anAuthorityIsSavedUntilThereIsANewOne()
+    {
+        QVERIFY(isAuthoritySaved(m_cluster.folder()));
+        VERIFY_DONE(m_cluster.run({.kind = JobKind::NewAuthority}));
+        QVERIFY(!isAuthoritySaved(m_cluster.folder()));
+    }
+
     void anAbandonedJoinStopsNoBackup()
     {
         m_cluster.shell->setPrelude(u"systemctl() { :; }; case $HOME in */db4) tar() { false; } ;; esac"_s);

@@ -6,22 +6,9 @@ import signal
 import unittest
 
 from usage import Usage, settle, wait_for
-from processes import Refused
-
-
-def listed(health):
-    return [(each["code"], each["severity"], each["subjects"]) for each in health["findings"]]
 
 
 class Health(Usage):
-    def await_findings(self, node, *wanted):
-        def finds_them():
-            health = node.api("findings")
-            if listed(health) != list(wanted):
-                raise Refused(f"it finds {health['findings']}")
-            return True
-        wait_for(f"{node.name} finds {wanted}", finds_them)
-
     def test_dead_nodes_of_a_closed_cluster(self):
         self.box.use_tls()
         nodes = self.cluster("--strict", "lock/", size=5)

@@ -8,7 +8,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 sys.path.append(str(ROOT / "tests/compat"))
-from processes import WAIT_SECONDS, Node, Sandbox, found, settle, test_seed, wait_for  # noqa: E402
+from processes import WAIT_SECONDS, Node, Refused, Sandbox, found, settle, test_seed, wait_for  # noqa: E402
 
 __all__ = ["ROOT", "WAIT_SECONDS", "Node", "Usage", "found", "settle", "test_seed", "wait_for"]
 
@@ -50,6 +50,15 @@ class Usage(unittest.TestCase):
         done = self.box.run(program, *arguments, environment=environment)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
+
+    def await_findings(self, node, *wanted):
+        """wanted: (code, severity, subjects) for each finding."""
+        def finds_them():
+            findings = node.api("findings")["findings"]
+            if [(each["code"], each["severity"], each["subjects"]) for each in findings] != list(wanted):
+                raise Refused(f"it finds {findings}")
+            return True
+        wait_for(f"{node.name} finds {wanted}", finds_them)
 
     def await_text(self, path, text):
         wait_for(f"{path.name} says {text}", lambda: text in path.read_text(errors="replace"))

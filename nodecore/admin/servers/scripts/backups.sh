@@ -3,10 +3,10 @@
 # Functions for the backups that a server makes. run_backup.sh makes them, and describes the links in backup/.
 
 look_at_backups() {
-    tell backup.verified "$(marked backup/verified)"
+    set -- backups/*.manifest
+    [ ! -f "$1" ] || tell backup.verified "$(marked backup/verified)"
     tell backup.copied "$(marked backup/copied)"
     [ ! -f backup/copy-words ] || tell_lines backup.copied.words <backup/copy-words
-    set -- backups/*.manifest
     [ ! -L backup/begun ] || [ ! -f "$1" ] || tell backup.kept $#
 }
 

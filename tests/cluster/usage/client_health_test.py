@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Health says what a client gets, also where the quorums are whole."""
+
+import base64
+import json
+import socket
+import ssl
+import unittest
+
+from usage import Usage, found, settle, wait_for
+
+
+class ClientHealth(Usage):
+    def test_ports_that_no_client_reaches(self):
+        nodes = self.cluster()
+        wait_for("all ports are probed", lambda: "ports" in nodes[0].api("findings")["in_order"])
+        probes = [(each["node"], each["port"]) for node in nodes for each in node.api("report")["probes"]]
+        self.assertCountEqual(probes, [(node.name, port) for node in nodes for port in ("HTTP", "Redis")])
+        self.assertEqual([node.api("traces")["traces"] for node in nodes], [[], [], []])
+
+        def close_port(node):
+            node.stop()
+            node.options += ["--advertise-http", self.box.free_address()]
+            node.start(nodes)
+            settle(nodes)
+
+        close_port(nodes[1])
+        self.await_findings(nodes[0], ("port_closed", "warning", ["n2"]))
+        self.assertIn("warning: The HTTP port of n2 is closed", self.said(0, "status"))
+        close_port(nodes[0])
+        close_port(nodes[2])
+        wait_for("clients are known to be out", lambda: nodes[0].api("findings")["verdict"] == "Clients cannot connect")
+        for command, code in ("health", 2), ("status", 4):
+            said = self.said(code, command)
+            self.assertIn("Clients cannot connect", said)
+            self.assertNotIn("Every key", said)
+
+    def test_a_disk_that_hangs_while_no_client_writes(self):
+        node = self.serve("--enable-fault-injection")
+        node.api("faults", "POST", {"disk": {"slow_ms": 60_000}})
+        self.await_findings(node, ("requests_fail", "critical", ["n1"]))
+
+    def test_one_starting_node_of_three_serves_no_key(self):
+        nodes = self.cluster()
+        for node in nodes:
+            node.stop()
+        nodes[0].start(nodes)
+        wait_for("n1 answers", lambda: nodes[0].api("findings"))
+        self.assertEqual(nodes[0].api("findings")["verdict"], "All requests fail")
+
+    def test_refused_logins_and_handshakes(self):
+        self.box.use_tls()
+        node = self.serve()
+        self.box.ctl("user", "add", "checkout", "--role", "writer", "--no-password")
+        token = {"Authorization": "Bearer " + self.box.ctl("token", "create", "checkout", "--ttl", "2s").strip()}
+
+        def use(headers):
+            return {node.call("PUT", "/api/v1/kv/order?overwrite=true", b"paid", headers).status for _ in range(10)}
+
+        wait_for("the token has expired", lambda: use(token) == {401})
+        self.await_findings(node, ("logins_refused", "critical", ["checkout"]))
+        self.assertIn("its access token has expired", self.said(2, "health"))
+
+        for _ in range(10):
+            with self.assertRaises(ssl.SSLError), socket.create_connection(node.http.split(":")) as link:
+                ssl.create_default_context().wrap_socket(link, server_hostname=self.box.host)
+        use({"Authorization": "Basic " + base64.b64encode(b"my-password:checkout").decode()})
+        wait_for("the other refusals are reported", lambda: len(node.api("report")["refused_logins"]) == 3)
+        self.assertNotIn("my-password", json.dumps(node.api("report")))
+
+    def test_a_wrong_option_is_unknown_and_a_dismissal_lasts(self):
+        node = self.serve()
+        for words in ["--timeout", "3000"], ["--url"], ["extra"], ["--history", "--local"], ["--dismiss", "node_down"]:
+            self.said(3, "health", *words)
+        self.said(0, "health", "--dismiss", "no_alerts")
+        node.stop()
+        found([node])
+        wait_for("the dismissal is back", lambda: node.api("report")["dismissed"] == ["no_alerts"])
+        self.said(0, "health", "--recall", "no_alerts")
+        self.assertEqual(node.api("report")["dismissed"], [])
+
+
+if __name__ == "__main__":
+    unittest.main()
