@@ -329,6 +329,13 @@ ClusterHealth diagnose(const HealthSnapshot& snapshot)
     // An expired login explains why no node answers this manager.
     if (anyHasCode(findings, {FindingCode::CertificateExpired}))
         findings.removeIf([](const Finding& finding) { return finding.code == FindingCode::NoAnswer; });
+    // A closed port explains a missing report.
+    if (const auto closed = std::ranges::find(findings, ApiWord(FindingCode::PortClosed), &Finding::code);
+        closed != findings.end())
+        findings.removeIf([places = closed->subjects](const Finding& finding) {
+            return finding.code == FindingCode::Unknown && finding.severity == FindingSeverity::Notice &&
+                   std::ranges::includes(places, finding.subjects);
+        });
     const QString inOrder = inOrderOf(findings + failureFindings(findings, evidence), evidence);
     const QStringList dismissed = takeDismissed(findings, evidence);
     addEffects(findings, evidence);
