@@ -44,6 +44,14 @@ ExitCode upgrade(const Invocation& in)
     return runJob(in, requestFrom(in, goesBack ? JobKind::GoBack : JobKind::Upgrade));
 }
 
+ExitCode mend(const Invocation& in)
+{
+    Result<JobRequest> request = requestFrom(in, JobKind::Mend);
+    if (request)
+        request->nodes = typedList(in.arguments.join(u','));
+    return runJob(in, request);
+}
+
 ExitCode renew(const Invocation& in)
 {
     return runJob(in,
@@ -101,9 +109,23 @@ Command asJob(Command command)
     return command;
 }
 
+Command mendCommand()
+{
+    return {
+        .name = u"cluster mend"_s,
+        .arguments = u"[SERVER...]"_s,
+        .summary = u"Make everything on servers anew, except their data."_s,
+        .help =
+            u"Restores programs, keys, certificates, scripts, settings, units and modes from the cluster's record, on all servers if none is named. Nodes that have ended start again. A node that runs restarts only if files of its store were deleted under it. The options for programs count only if no server has the cluster's build any more."_s,
+        .options = programOptions() + JobOptions{rollingForceOption()},
+        .run = mend,
+        .optionalCount = ClusterRecord::maxNodes};
+}
+
 QList<Command> upkeepCommands()
 {
     return {
+        asJob(mendCommand()),
         asJob(
             {.name = u"cluster retire"_s,
              .arguments = u"NODE"_s,

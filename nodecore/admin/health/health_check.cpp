@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/servers/certificate_rules.h"
 #include "nodecore/admin/servers/node_addresses.h"
+#include "nodecore/admin/servers/server_findings.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/member_calls.h"
 #include "nodecore/io/httpclient/node_pool.h"
@@ -72,6 +73,14 @@ ManagedNode managedNodeOf(const NodeRecord& node, const ServerStatus& server, co
         server.revision < record.revision || managed.needsNewKey || listensElsewhere(node, *process);
     managed.isServerBehind = isOutdated && !record.unfinished && !server.isLocked;
     managed.rebootRemedy = process->rebootRemedy;
+    // A job that runs may be writing the files. Other findings would only repeat the flaws.
+    if (const QList<FileFlaw> flaws = flawsOf(server, node.name); !flaws.isEmpty() && !server.isLocked) {
+        managed.flaws = textOfFlaws(node.server, server.flaws);
+        managed.needsOnlyRestart = std::ranges::all_of(flaws, needsRestart);
+        managed.needsNewKey = std::ranges::any_of(flaws, needsNewKey);
+        managed.isServerBehind = false;
+        managed.rebootRemedy.clear();
+    }
     return managed;
 }
 

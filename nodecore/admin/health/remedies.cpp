@@ -21,6 +21,7 @@ constexpr auto remedyWays = std::to_array<RemedyWay>({
     {RemedyAction::Start, JobKind::Start, "cluster start", "Bring up to date"},
     {RemedyAction::StartNodes, std::nullopt, "cluster start TARGETS", "Start"},
     {RemedyAction::ResumeNodes, std::nullopt, "cluster resume TARGETS", "Resume"},
+    {RemedyAction::Mend, JobKind::Mend, "cluster mend TARGETS", "Mend"},
     {RemedyAction::Rejoin, JobKind::Rejoin, "cluster start TARGETS --rejoin", "Refill"},
     {RemedyAction::Replace, JobKind::Replace, "cluster replace TARGETS --on SPARE", "Replace"},
     {RemedyAction::Reinstall, JobKind::Replace, "cluster replace TARGETS --on TARGETS", "Reinstall"},

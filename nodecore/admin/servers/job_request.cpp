@@ -14,9 +14,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // In the order of JobKind.
-constexpr std::array jobWords{"create",   "start",     "rejoin",  "stop",    "add",      "replace",
-                              "retire",   "configure", "upgrade", "go-back", "renew",    "new-authority",
-                              "schedule", "back-up",   "adopt",   "destroy", "continue", "abandon"};
+constexpr std::array jobWords{"create",  "start",   "rejoin",        "mend",      "stop",
+                              "add",     "replace", "retire",        "configure", "upgrade",
+                              "go-back", "renew",   "new-authority", "schedule",  "back-up",
+                              "adopt",   "destroy", "continue",      "abandon"};
 static_assert(jobWords.size() == static_cast<size_t>(JobKind::Abandon) + 1);
 
 } // namespace
@@ -35,8 +36,8 @@ QString optionOf(StoreRemedy remedy)
 bool isKeptInRecord(JobKind kind)
 {
     using enum JobKind;
-    return kind != Start && kind != Rejoin && kind != Stop && kind != BackUp && kind != Adopt &&
-           kind != Destroy && kind != Abandon && kind != Continue;
+    return kind != Start && kind != Rejoin && kind != Mend && kind != Stop && kind != BackUp &&
+           kind != Adopt && kind != Destroy && kind != Abandon && kind != Continue;
 }
 
 QString titleOf(const JobRequest& request)
@@ -51,6 +52,8 @@ QString titleOf(const JobRequest& request)
         return u"Starting the nodes"_s;
     case JobKind::Rejoin:
         return u"Starting %1 with --%2"_s.arg(nodes, optionOf(request.storeRemedy));
+    case JobKind::Mend:
+        return u"Mending %1"_s.arg(nodes.isEmpty() ? u"the servers"_s : nodes);
     case JobKind::Stop:
         return u"Stopping the nodes"_s;
     case JobKind::Add:

@@ -21,6 +21,7 @@ enum class JobKind {
     Create,       // cluster, servers, the placement, settings, the programs; authority; rebuilds
     Start,        // all nodes that do not run; addresses, peerAddresses; also does what is owed to servers
     Rejoin,       // * nodes, storeRemedy
+    Mend,         // nodes, or none for all; the programs, if no server has the build; isForced
     Stop,         // all nodes; they stay down
     Add,          // servers, the placement, the programs
     Replace,      // nodes, and one of servers for each; the placement, the programs

@@ -41,7 +41,7 @@ QString serverScript(const QStringList& names)
 Result<ToldFacts> runOnServer(const ServerAgent& agent, const QString& commands, ShellCall how)
 {
     static const QString functions =
-        serverScript({u"common"_s, u"look"_s, u"control"_s, u"backups"_s, u"install"_s});
+        serverScript({u"common"_s, u"look"_s, u"control"_s, u"backups"_s, u"install"_s, u"mend"_s});
     how.server = agent.sshName;
     how.stop = agent.stop;
     how.isPoll = agent.isPoll;
@@ -49,6 +49,7 @@ Result<ToldFacts> runOnServer(const ServerAgent& agent, const QString& commands,
                                                 : u"folder=$PWD/%1\n"_s.arg(shellQuoted(agent.folder))) +
                  shellVariable("cluster", agent.clusterId) +
                  shellVariable("unit", u"ringmaster-"_s + agent.clusterId.left(8)) +
+                 shellVariable("members", agent.members.join(u' ')) +
                  shellVariable("owner", agent.lockOwner) +
                  shellVariable("revision", QString::number(agent.revision)) + functions + commands + u'\n';
     const Result<QString> output = agent.shell->run(how);
@@ -82,8 +83,19 @@ ServerAgent ServerAgent::of(ServerShell& shell, const ClusterRecord& record, con
             .sshName = record.sshNameOf(server),
             .folder = last->folder,
             .clusterId = record.id,
+            .members = membersOn(record, server),
             .revision = record.revision,
             .stop = std::move(stop)};
+}
+
+QStringList ServerAgent::membersOn(const ClusterRecord& record, const QString& server)
+{
+    QStringList names;
+    for (const NodeRecord& node : record.nodesOn(server)) {
+        if (node.phase == NodeRecord::Phase::Member)
+            names.append(node.name);
+    }
+    return names;
 }
 
 Result<ToldFacts> ServerAgent::ask(const QStringList& words, ShellCall how) const
@@ -132,7 +144,9 @@ Result<void> ServerAgent::put(const ClusterRecord& record, const QList<NodeRecor
     commands << shellCommand(
         {u"put_record"_s, QString::number(record.revision), QString::fromUtf8(record.copy())});
     commands << shellVariable("revision", QString::number(record.revision));
+    QStringList seal{u"seal"_s};
     for (const NodeRecord& node : nodes) {
+        seal << node.name;
         const QString options = shellVariable("generation", generationOf(node)) +
                                 shellCommand(QStringList{u"set"_s, u"--"_s} + argumentsOf(record, node)) +
                                 u'\n';
@@ -146,6 +160,7 @@ Result<void> ServerAgent::put(const ClusterRecord& record, const QList<NodeRecor
         // A timer that cannot be set stops no job. Its link dangles, which is a finding.
         commands << u"(%1) >/dev/null 2>&1 || true"_s.arg(shellCommand(duty.timerCall()));
     }
+    commands << shellCommand(seal);
     ServerAgent before = *this;
     before.revision = record.revision - 1; // an equal revision there is another job's
     return runOnServer(before, commands.join(u'\n'), {}).transform([](const ToldFacts&) {});

@@ -14,14 +14,17 @@ struct ServerAgent {
     QString sshName; // as this machine names it
     QString folder;  // absolute, or below the account's home
     QString clusterId = {};
-    QString lockOwner = {}; // of a job, whose changes fail while another job holds the server; else empty
-    qint64 revision = 0;    // of that job's record; its changes also fail if the server has a later one
+    QStringList members = {}; // the server's nodes that are on the ring, whose files a look checks
+    QString lockOwner = {};   // of a job, whose changes fail while another job holds the server; else empty
+    qint64 revision = 0;      // of that job's record; its changes also fail if the server has a later one
     std::stop_token stop = {};
     bool isPoll = false; // see ShellCall
 
     // REQUIRES: the record has a node on the server, which may be retired.
     static ServerAgent of(ServerShell& shell, const ClusterRecord& record, const QString& server,
                           std::stop_token stop = {});
+
+    static QStringList membersOn(const ClusterRecord& record, const QString& server);
 
     // words: a function and its arguments. `how` has the files and the timeout. A failure of the function is
     // a Conflict that names the server.

@@ -14,6 +14,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr qsizetype mostFlaws = 1000;
+constexpr qsizetype longestFlawText = 150;
+
 QString whyProcessEnded(const QString& node, const QString& server, const ToldFacts& told)
 {
     const QStringList log = told.lines(node + u".log"_s);
@@ -47,7 +50,13 @@ NodeFindings nodeFindingsFrom(const QString& node, const ServerFindings& server,
                                                         : whyProcessEnded(node, server.status.server, told);
     process.needsRejoin = asksForRejoin(process.problem);
     process.problem = withStoreCommands(node, process.problem);
-    process.certificate = QString::fromLatin1(told.file(node + u".certificate"_s));
+    const QList<FileFlaw> flaws = flawsOf(server.status, node);
+    if (process.state == Died && !flaws.isEmpty())
+        process.problem = u"%1 has ended: %2"_s.arg(node, server.problemOfFiles(node));
+    const bool isKeyFlawed = std::ranges::any_of(
+        flaws, [&node](const FileFlaw& flaw) { return flaw.path.startsWith(node + u"/tls/node."_s); });
+    if (!isKeyFlawed)
+        process.certificate = QString::fromLatin1(told.file(node + u".certificate"_s));
     process.endpoints = told.lines(node + u".endpoint"_s);
     process.pid = line("pid").toLongLong();
     process.uptimeSeconds = std::max<qint64>(0, line("uptime").toLongLong());
@@ -60,7 +69,9 @@ NodeFindings nodeFindingsFrom(const QString& node, const ServerFindings& server,
     return {.process = process,
             .cluster = line("cluster"),
             .generation = line("generation"),
-            .hasKey = has("key")};
+            .hasKey = has("key") && !isKeyFlawed,
+            .hasStore = has("store"),
+            .isHeld = has("held")};
 }
 
 // A line of /proc/net/tcp has the address as words of 32 bits in the server's byte order, which is little
@@ -142,8 +153,8 @@ ProcessStatus ServerFindings::processOf(const QString& node, const QString& clus
 {
     if (!status.answers)
         return {.node = node, .state = ProcessState::Unknown, .problem = status.problem};
-    if (clusterId == cluster && nodes.value(node).hasKey)
-        return nodes.value(node).process;
+    if (const NodeFindings found = nodes.value(node); found.isHeld || (clusterId == cluster && found.hasKey))
+        return found.process;
     if (!clusterId.isEmpty() && clusterId != cluster)
         return {
             .node = node,
@@ -155,6 +166,15 @@ ProcessStatus ServerFindings::processOf(const QString& node, const QString& clus
             .state = ProcessState::Missing,
             .problem = u"%1 does not hold %2. If the server was wiped, replace or retire %2."_s.arg(
                 status.server, node)};
+}
+
+QString ServerFindings::problemOfFiles(const QString& node) const
+{
+    const QList<FileFlaw> flaws = flawsOf(status, node);
+    if (flaws.isEmpty())
+        return {};
+    return u"%1 \"ringctl cluster mend %2\" makes that anew, and keeps the data."_s.arg(
+        textOfFlaws(status.server, flaws), status.server);
 }
 
 bool ServerFindings::isPortTaken(const QString& address, int port) const
@@ -170,7 +190,10 @@ QString ServerFindings::problemOfDisk() const
         return u"On %1, the account %2 cannot write %3."_s.arg(status.server, account, unwritable);
     if (status.freeBytes < leastBytesForRecord)
         return u"The disk of %1 is full. Free some space for %2."_s.arg(status.server, folder);
-    return {};
+    const auto blocking = std::ranges::find_if(status.flaws, [](const FileFlaw& flaw) {
+        return flaw.kind == "locked"_L1 || flaw.path == "cluster.id"_L1;
+    });
+    return blocking == status.flaws.end() ? QString() : problemOfFiles(blocking->node);
 }
 
 QString ServerFindings::rebootRemedy() const
@@ -182,6 +205,40 @@ QString ServerFindings::rebootRemedy() const
                u"cluster "
                "again. No node restarts for that."_s.arg(status.server, account);
     return u"Start the cluster again, and systemd takes over. No node restarts for that."_s;
+}
+
+QList<FileFlaw> flawsOf(const ServerStatus& server, const QString& node)
+{
+    QList<FileFlaw> flaws = server.flaws;
+    flaws.removeIf([&node](const FileFlaw& flaw) { return !flaw.node.isEmpty() && flaw.node != node; });
+    return flaws;
+}
+
+QString textOfFlaws(const QString& server, const QList<FileFlaw>& flaws)
+{
+    constexpr qsizetype mostNamed = 4;
+    QStringList parts;
+    for (const FileFlaw& flaw : flaws)
+        parts.append(needsRestart(flaw) ? u"%1 was deleted under its node"_s.arg(flaw.path)
+                                        : u"%1 is %2"_s.arg(flaw.path, flaw.kind));
+    parts.removeDuplicates();
+    if (const qsizetype more = parts.size() - mostNamed; more > 1)
+        parts = parts.first(mostNamed) << u"%1 more have flaws"_s.arg(more);
+    if (parts.size() > 1)
+        parts.last().prepend(u"and "_s);
+    return u"On %1, %2."_s.arg(server, parts.join(u", "_s));
+}
+
+bool needsRestart(const FileFlaw& flaw)
+{
+    return flaw.kind == "deleted"_L1;
+}
+
+bool needsNewKey(const FileFlaw& flaw)
+{
+    const bool isOfKey =
+        !flaw.node.isEmpty() && QString(flaw.node + u"/tls/node.key/"_s).startsWith(flaw.path + u'/');
+    return isOfKey && flaw.kind != "unreadable"_L1 && flaw.kind != "locked"_L1;
 }
 
 ServerFindings findingsFrom(const QString& server, const ToldFacts& told)
@@ -199,6 +256,10 @@ ServerFindings findingsFrom(const QString& server, const ToldFacts& told)
                     .revision = told.line(u"revision"_s).toLongLong(),
                     .isLocked = !told.line(u"lock"_s).isEmpty()};
     takeBackups(found.status, told);
+    for (const QString& line : told.lines(u"flaw"_s).mid(0, mostFlaws))
+        found.status.flaws.append({.node = line.startsWith(u"- "_s) ? QString() : line.section(u' ', 0, 0),
+                                   .kind = line.section(u' ', 1, 1).left(longestFlawText),
+                                   .path = line.section(u' ', 2).right(longestFlawText)});
     found.clusterId = told.line(u"id"_s);
     found.record = told.file(u"record"_s);
     found.hasSystemd = told.has(u"systemd"_s);
@@ -222,8 +283,14 @@ ServerFindings silentServer(const QString& server, const QString& problem)
 ServerStatus statusOf(const ServerFindings& found, const ClusterRecord& record)
 {
     ServerStatus status = found.status;
-    for (const NodeRecord& node : record.nodesOn(status.server))
-        status.nodes.append(found.processOf(node.name, record.id));
+    const bool isCurrent = status.revision == record.revision && !record.unfinished;
+    for (const NodeRecord& node : record.nodesOn(status.server)) {
+        const ProcessStatus& process = status.nodes.emplace_back(found.processOf(node.name, record.id));
+        const NodeFindings held = found.nodes.value(node.name);
+        if (isCurrent && held.isHeld && held.hasKey && !node.certificate.isEmpty() &&
+            process.certificate != node.certificate)
+            status.flaws.append({node.name, u"altered"_s, node.name + u"/tls/node.crt"_s});
+    }
     return status;
 }
 

@@ -25,9 +25,11 @@ private:
 
 struct NodeFindings {
     ProcessStatus process;
-    QString cluster;    // its name
-    QString generation; // of the running process: see generationOf()
-    bool hasKey = false;
+    QString cluster;       // its name
+    QString generation;    // of the running process: see generationOf()
+    bool hasKey = false;   // and a certificate; a member's have no flaw
+    bool hasStore = false; // of a member; also if a locked folder may hide one
+    bool isHeld = false;   // a member whose process, store or key is there
 };
 
 struct ServerFindings {
@@ -57,12 +59,23 @@ struct ServerFindings {
 
     // Unknown if the server does not answer, and Missing unless it holds the node for this cluster.
     ProcessStatus processOf(const QString& node, const QString& cluster) const;
+    // Names the node's flaws and the job that mends them; empty if there are none.
+    QString problemOfFiles(const QString& node) const;
     bool isPortTaken(const QString& address, int port) const;
     // Says that the folder cannot be written, and what to do; empty if it can. REQUIRES: examine().
     QString problemOfDisk() const;
     // What lets the nodes return after a reboot, as a sentence.
     QString rebootRemedy() const;
 };
+
+// Those of the node, and those that concern its whole server.
+QList<FileFlaw> flawsOf(const ServerStatus& server, const QString& node);
+// "On db2, n2/run is empty, and n2/tls is locked."
+QString textOfFlaws(const QString& server, const QList<FileFlaw>& flaws);
+// True if only a restart of the node mends the flaw.
+bool needsRestart(const FileFlaw& flaw);
+// True if only a new key mends the flaw.
+bool needsNewKey(const FileFlaw& flaw);
 
 ServerFindings findingsFrom(const QString& server, const ToldFacts& told);
 ServerFindings silentServer(const QString& server, const QString& problem);

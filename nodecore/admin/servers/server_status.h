@@ -19,6 +19,16 @@ struct BackupResult {
     friend bool operator==(const BackupResult&, const BackupResult&) = default;
 };
 
+// A file or a folder of the cluster that is not as a job has left it. The job Mend makes it anew.
+struct FileFlaw {
+    QString node; // empty if it concerns all nodes of the server
+    // "missing", "empty", "altered", "unreadable" or "read-only"; "locked" for a folder; "deleted" for a file
+    // of the store that the running node has open.
+    QString kind;
+    QString path; // below the cluster's folder, or absolute
+    friend bool operator==(const FileFlaw&, const FileFlaw&) = default;
+};
+
 struct ServerStatus {
     QString server;
     bool answers = false;
@@ -36,6 +46,7 @@ struct ServerStatus {
     QStringList addresses = {}; // all that it has
     qint64 revision = 0;        // of its copy of the record
     bool isLocked = false;      // a job runs
+    QList<FileFlaw> flaws = {};
     friend bool operator==(const ServerStatus&, const ServerStatus&) = default;
 };
 

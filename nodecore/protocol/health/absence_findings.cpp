@@ -23,6 +23,7 @@ private:
     Remedy withLoss(Remedy remedy) const;
 
     bool explainTotalLoss();
+    void explainFiles();
     void explainProcesses();
     void explainServers();
     void explainWithoutManager();
@@ -46,7 +47,8 @@ Absences::Absences(const Evidence& evidence)
     }
     noteLoss(evidence.membersWhere([this](const ManagedNode& node) {
         const bool isGone = node.state == State::Unknown || node.state == State::Missing;
-        return m_unexplained.contains(node.name) && (isGone || node.state == State::Damaged);
+        return m_unexplained.contains(node.name) &&
+               (isGone || (node.state == State::Damaged && node.flaws.isEmpty()));
     }));
 }
 
@@ -105,6 +107,33 @@ bool Absences::explainTotalLoss()
                                     "cluster anew from a backup; later writes are then lost."_s,
                           .losesData = true}});
     return true;
+}
+
+// Also names nodes that still run. A job can write nothing on a full disk, and restarts no node while
+// another one is away.
+void Absences::explainFiles()
+{
+    const QStringList flawed = m_evidence.membersWhere([this](const ManagedNode& node) {
+        const bool mustWait = node.needsOnlyRestart && m_unexplained.size() > m_unexplained.count(node.name);
+        return !node.flaws.isEmpty() && !node.isServerFull && !mustWait;
+    });
+    const QStringList ended = take([&flawed](const ManagedNode& node) {
+        return flawed.contains(node.name) && node.state != State::Stopped && node.state != State::Paused;
+    });
+    QStringList sentences;
+    for (const QString& node : flawed)
+        sentences.append(m_evidence.managed(node)->flaws);
+    sentences.removeDuplicates();
+    const QStringList servers = m_evidence.placesOf(flawed);
+    add(flawed, {.code = FindingCode::ServerIncomplete,
+                 .title = about(servers, u"%1 lacks files, or cannot use them"_s,
+                                u"%1 lack files, or cannot use them"_s),
+                 .effect = ended.isEmpty() ? u"The next start of a node, a job or a backup may fail there."_s
+                                           : QString(),
+                 .remedy = {.action = RemedyAction::Mend,
+                            .targets = servers,
+                            .advice = sentences.mid(0, 3).join(u' ') +
+                                      u" The job makes that anew, and keeps the data."_s}});
 }
 
 void Absences::explainProcesses()
@@ -207,6 +236,7 @@ QList<Finding> Absences::explain()
 {
     if (explainTotalLoss())
         return m_findings;
+    explainFiles();
     // The rules for upkeep and for stores name these causes.
     take([this](const ManagedNode& node) {
         const bool isInstalled = node.state != State::Unknown && node.state != State::Missing;

@@ -27,8 +27,8 @@ bool costsReplicas(const Finding& finding)
 {
     using enum FindingCode;
     return hasCode(finding,
-                   {ClusterLost, CertificateExpired, AddressChanged, NodePaused, NodeDown, StoreDamaged,
-                    ServerDown, ServerWiped, DiskFull, NoAnswer, NodeNotServing, Refilling});
+                   {ClusterLost, ServerIncomplete, CertificateExpired, AddressChanged, NodePaused, NodeDown,
+                    StoreDamaged, ServerDown, ServerWiped, DiskFull, NoAnswer, NodeNotServing, Refilling});
 }
 
 // Each node has a copy of this list, and the copies differ for a few seconds after a change.
@@ -163,7 +163,7 @@ void addMissingAuthority(QList<Finding>& findings, const Evidence& evidence)
         const ApiWord<RemedyAction>& action = finding.remedy.action;
         return action == Replace || action == Reinstall || action == Retire || action == AddServer ||
                action == Renew || action == Continue || finding.code == FindingCode::AddressChanged ||
-               (finding.code == FindingCode::ServerBehind && owesKey);
+               ((finding.code == FindingCode::ServerBehind || action == Mend) && owesKey);
     });
     const auto holder = std::ranges::find_if(manager->nodes, [](const ManagedNode& node) {
         return node.state != ManagedNode::State::Unknown && node.state != ManagedNode::State::Missing;

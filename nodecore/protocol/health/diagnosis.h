@@ -41,7 +41,9 @@ struct ManagedNode {
     bool isServerBehind = false; // it has missed a job
     bool needsNewKey = false;    // the cluster no longer accepts its certificate, whatever the time
     QDateTime certificateExpires = {};
-    QString rebootRemedy = {}; // empty if it returns after a reboot
+    QString rebootRemedy = {};     // empty if it returns after a reboot
+    QString flaws = {};            // a sentence about the files on its server that are missing or unusable
+    bool needsOnlyRestart = false; // to mend them
 };
 
 struct ManagerFacts {

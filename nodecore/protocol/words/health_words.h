@@ -27,6 +27,7 @@ enum class FindingCode : std::uint8_t {
     ClusterLost,
     NodeExcluded,
     AuthorityMissing,
+    ServerIncomplete,
     CertificateExpired,
     AddressChanged,
     ServerBehind,
@@ -78,6 +79,7 @@ inline constexpr auto wordsOf<FindingCode> = std::to_array<Word<FindingCode>>({
     {FindingCode::ClusterLost, QLatin1StringView("cluster_lost")},
     {FindingCode::NodeExcluded, QLatin1StringView("node_excluded")},
     {FindingCode::AuthorityMissing, QLatin1StringView("authority_missing")},
+    {FindingCode::ServerIncomplete, QLatin1StringView("server_incomplete")},
     {FindingCode::CertificateExpired, QLatin1StringView("certificate_expired")},
     {FindingCode::AddressChanged, QLatin1StringView("address_changed")},
     {FindingCode::ServerBehind, QLatin1StringView("server_behind")},
@@ -137,6 +139,7 @@ enum class RemedyAction : std::uint8_t {
     Start,       // the whole cluster: brings addresses, units, the timer and the servers' files up to date
     StartNodes,  // targets: nodes
     ResumeNodes, // targets: nodes
+    Mend,        // targets: servers
     Rejoin,      // targets: nodes
     Replace,     // targets: servers, each of which needs a spare one
     Reinstall,   // targets: wiped servers, which replace themselves
@@ -163,6 +166,7 @@ inline constexpr auto wordsOf<RemedyAction> = std::to_array<Word<RemedyAction>>(
     {RemedyAction::Start, QLatin1StringView("start")},
     {RemedyAction::StartNodes, QLatin1StringView("start_nodes")},
     {RemedyAction::ResumeNodes, QLatin1StringView("resume_nodes")},
+    {RemedyAction::Mend, QLatin1StringView("mend")},
     {RemedyAction::Rejoin, QLatin1StringView("rejoin")},
     {RemedyAction::Replace, QLatin1StringView("replace")},
     {RemedyAction::Reinstall, QLatin1StringView("reinstall")},

@@ -253,6 +253,8 @@ JobFieldSet fieldsOf(const JobRequest& request)
         return {{Settings, ForceRestart}};
     case JobKind::Upgrade:
         return {{Bundle, ForceRestart}};
+    case JobKind::Mend:
+        return {{}, {Bundle, ForceRestart}};
     case JobKind::GoBack:
         return {{ForceRestart}};
     case JobKind::Destroy:

@@ -47,6 +47,17 @@ JobWords wordsOfRejoin(const JobRequest& request)
         act, true};
 }
 
+JobWords wordsOfMending(const JobRequest& request)
+{
+    const QString act = request.nodes.isEmpty() ? JobWords::tr("Mend the servers")
+                                                : JobWords::tr("Mend %1").arg(namesOfTargets(request));
+    return {
+        act,
+        JobWords::tr("Programs, keys, settings and units are made anew where they are missing or altered. "
+                     "The data is kept, and a node restarts only if it must."),
+        act};
+}
+
 JobWords wordsOfMembership(const JobRequest& request)
 {
     const QString node = namesOfTargets(request);
@@ -164,6 +175,8 @@ QStringList commandOfJob(const JobRequest& request)
         return QStringList{u"join"_s} + placementArguments(request);
     case JobKind::Replace:
         return QStringList{u"replace"_s, request.nodes.join(u',')} + placementArguments(request);
+    case JobKind::Mend:
+        return QStringList{u"mend"_s} + request.nodes;
     case JobKind::Retire:
         return {u"retire"_s, request.nodes.join(u',')};
     case JobKind::GoBack:
@@ -195,6 +208,8 @@ JobWords jobWordsOf(const JobRequest& request)
         return wordsOfMembership(request);
     case JobKind::Rejoin:
         return wordsOfRejoin(request);
+    case JobKind::Mend:
+        return wordsOfMending(request);
     case JobKind::Start:
         return {JobWords::tr("Start all nodes, and bring the servers up to date"),
                 JobWords::tr(

@@ -86,6 +86,7 @@ void ServerTools::fillMenu(QMenu& menu)
     menu.addAction(tr("Restart all nodes, one at a time…"), this, [this] { m_context.restartAll(); });
     if (isOnServers) {
         menu.addAction(addJob(tr("Stop all nodes…"), "stopAllNodes", JobKind::Stop));
+        menu.addAction(addJob(tr("Mend the servers…"), "mendServers", JobKind::Mend));
         m_goBack = addJob(tr("Go back to the earlier program…"), "goBackToEarlier", JobKind::GoBack);
         menu.addAction(m_goBack);
         menu.addSeparator();

@@ -83,7 +83,7 @@ Result<CertifiedKey> certifyNode(ManagedCluster& cluster, NodeRecord& node, cons
                                  NodeKeys keys)
 {
     const QByteArray key = identity.file(u"node.key"_s);
-    if (key.isEmpty() && node.phase != NodeRecord::Phase::New)
+    if (key.isEmpty() && node.phase != NodeRecord::Phase::New && cluster.job.request.kind != JobKind::Mend)
         return failure(ErrorCode::Foreign, u"%1 does not hold the key of %2."_s.arg(node.server, node.name));
     if (key.isEmpty()) { // The record has the certificate of an earlier run, or of the node's former place.
         cluster.authority().revoke(node.certificate);

@@ -21,7 +21,7 @@ bool lacksHostOf(const ManagedCluster& cluster, const NodeRecord& node);
 
 enum class NodeKeys { Keep, Replace };
 // Certifies the nodes, saves the record, and then sends the certificates: no key reaches a server that the
-// record could not revoke. Only a node in the phase New gets a key if it has none. A key that
+// record could not revoke. A member that has no key gets one only in the job Mend. A key that
 // is revoked, or that another authority has certified, is always replaced.
 [[nodiscard]] Result<void> certifyNodes(ManagedCluster& cluster, const QStringList& nodes, NodeKeys keys);
 

@@ -166,7 +166,8 @@ Result<void> ManagedCluster::checkAllPresent(const QString& remedy) const
         if (isMissing || process.state == ProcessState::Unknown)
             problems.append(QString(process.problem + u' ' + remedy).trimmed());
         else
-            problems.append(found.value(node.server).problemOfDisk());
+            problems.append(process.isSeen() ? whyUnchangeable(node)
+                                             : found.value(node.server).problemOfDisk());
     }
     return allOf(problems);
 }
@@ -254,6 +255,7 @@ ServerAgent ManagedCluster::agent(const QString& server) const
     ClusterRecord places = record;
     places.nodes = record.formerPlaces + record.nodes;
     ServerAgent agent = ServerAgent::of(m_shell, places, server, job.stop);
+    agent.members = ServerAgent::membersOn(record, server);
     agent.lockOwner = m_lockOwner;
     return agent;
 }
@@ -278,8 +280,12 @@ bool ManagedCluster::holdsCluster(const QString& server) const
 QString ManagedCluster::whyUnchangeable(const NodeRecord& node) const
 {
     const ProcessStatus process = processOf(node);
-    const bool isAbsent = !process.isSeen();
-    return isAbsent ? process.problem : found.value(node.server).problemOfDisk();
+    if (!process.isSeen())
+        return process.problem;
+    const ServerFindings server = found.value(node.server);
+    const bool isUsable = server.clusterId == record.id && server.nodes.value(node.name).hasKey;
+    const QString ofFiles = isUsable ? QString() : server.problemOfFiles(node.name);
+    return ofFiles.isEmpty() ? server.problemOfDisk() : ofFiles;
 }
 
 bool ManagedCluster::holdsNode(const ServerFindings& server, const NodeRecord& node) const

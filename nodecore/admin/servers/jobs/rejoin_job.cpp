@@ -50,6 +50,10 @@ Result<QStringList> nodesToRejoin(const ManagedCluster& cluster)
         for (const NodeRecord& node : std::as_const(nodes)) {
             if (const QString problem = cluster.whyUnchangeable(node); !problem.isEmpty())
                 return failure(ErrorCode::Unavailable, problem);
+            // A node may take a store that it cannot open for a damaged one.
+            if (const QString problem = cluster.found.value(node.server).problemOfFiles(node.name);
+                !problem.isEmpty())
+                return failure(ErrorCode::Conflict, problem + u" Do that first. Nothing was set aside."_s);
             names.append(node.name);
         }
     }

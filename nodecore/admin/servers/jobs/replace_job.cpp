@@ -135,6 +135,12 @@ bool hasTokens(const NodeRecord& node, const ClusterSnapshot& ring)
 Result<void> checkReplaceable(const ManagedCluster& cluster, const ClusterSnapshot& ring,
                               const NodeRecord& node, const QString& server)
 {
+    const ServerFindings found = cluster.found.value(node.server);
+    if (const QString problem = found.problemOfFiles(node.name);
+        !problem.isEmpty() && found.nodes.value(node.name).hasStore && cluster.record.isOn(node, server))
+        return failure(
+            ErrorCode::Conflict,
+            u"%1 still has its store, which a replacement would set aside. %2"_s.arg(node.name, problem));
     if (ring.members.isEmpty() && stillRuns(cluster, node))
         return failure(
             ErrorCode::Unavailable,

@@ -6,6 +6,7 @@
 #include "nodecore/admin/servers/jobs/backup_jobs.h"
 #include "nodecore/admin/servers/jobs/certificate_jobs.h"
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
+#include "nodecore/admin/servers/jobs/mend_job.h"
 #include "nodecore/admin/servers/jobs/placement.h"
 #include "nodecore/admin/servers/jobs/power_jobs.h"
 #include "nodecore/admin/servers/jobs/rebuild_job.h"
@@ -58,6 +59,8 @@ Result<void> planServerJob(ManagedCluster& cluster, ServerShell& shell)
         return planStart(cluster);
     case Rejoin:
         return planRejoin(cluster);
+    case Mend:
+        return planMending(cluster);
     case Stop:
         return planStop(cluster);
     case Add:
@@ -96,7 +99,7 @@ Result<void> planWithDueCertificates(ManagedCluster& cluster, ServerShell& shell
 {
     using enum JobKind;
     const JobKind kind = cluster.job.request.kind;
-    if (QList{Create, Adopt, Start, Renew, NewAuthority, Destroy}.contains(
+    if (QList{Create, Adopt, Start, Mend, Renew, NewAuthority, Destroy}.contains(
             kind)) // these see to it themselves
         return planServerJob(cluster, shell);
     // A rolling job writes the nodes into the record as they were when it was planned.
@@ -124,7 +127,7 @@ Result<void> openFor(ManagedCluster& cluster)
         .and_then([&] {
             return settleRequest(cluster).and_then([&] {
                 const bool mayFindNone = request.kind == JobKind::Create || request.kind == JobKind::Adopt ||
-                                         request.kind == JobKind::Destroy;
+                                         request.kind == JobKind::Destroy || request.kind == JobKind::Mend;
                 return mayFindNone ? Result<void>() : cluster.checkAnyPresent();
             });
         });

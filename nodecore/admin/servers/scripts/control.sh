@@ -15,7 +15,7 @@ enter() {
 
 enter_for_node() {
     [ -f "$folder/$1/run" ] && [ -f "$folder/$1/tls/node.key" ] ||
-        die "$folder does not hold $1. If the server was wiped, replace or retire $1."
+        die "$folder does not hold $1, or not all its files. \"ringctl health\" names the job that helps."
     enter
 }
 

@@ -42,8 +42,10 @@ put_node() {
 # put_key NODE KEY CERTIFICATE
 put_key() {
     enter
+    rm -f "$1/tls/sum"
     put "$1/tls/node.key" "$2"
     put "$1/tls/node.crt" "$3"
+    mark "$1/tls/sum" "$(cksum <"$1/tls/node.crt"):$(cksum <"$1/tls/node.key")"
 }
 
 # advice_on_failed_start WORDS: only the bundles of earlier releases read the list of preloaded libraries.
@@ -67,8 +69,9 @@ unpack_build() {
     words=$("$staging/files/bin/ringnode" --version 2>&1 </dev/null) ||
         die "The uploaded program does not run in $folder: $(echo "$words" | tail -n 1).$(advice_on_failed_start "$words")"
     rm "$staging/archive"
+    [ -L "$staging/files/sum" ] || mark "$staging/files/sum" "$(sum_of_build "$staging/files")"
     sync -f "$staging/files" 2>/dev/null
-    rm -rf "builds/$1"
+    rm -rf "builds/$1" || die "$folder/builds/$1 cannot be removed."
     mv "$staging/files" "builds/$1"
 }
 
@@ -129,7 +132,7 @@ leave_server() {
     end_timer
     made=$(marked made)
     rm -rf builds backup
-    rm -f cluster.json cluster.json.new cluster.revision made job.lock cluster.id
+    rm -f cluster.json cluster.json.new cluster.sums cluster.sums.new cluster.revision made job.lock cluster.id
     cd / || exit
     while [ -n "$made" ] && rmdir "$folder" 2>/dev/null && [ "$folder" != "$made" ]; do folder=$(dirname "$folder"); done
     return 0

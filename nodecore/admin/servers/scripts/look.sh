@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2015,SC2153,SC2154 # the caller sets $folder, $cluster and $unit
+# shellcheck shell=sh disable=SC2015,SC2153,SC2154 # the caller sets $folder, $cluster, $unit and $members
 # Functions that only read. server_findings.cpp interprets what they tell.
 
 has_systemd() { [ -d /run/systemd/system ] && systemctl --version >/dev/null 2>&1; }
@@ -14,9 +14,10 @@ own_addresses() {
     } 2>/dev/null | tr ' ' '\n' | sort -u | tr '\n' ' '
 }
 
+# look_at_node NODE, after find_process
 look_at_node() {
+    at=$folder/$1
     tell node "$1"
-    find_process "$1"
     if [ -n "$pid" ]; then
         read -r uptime _ </proc/uptime
         tell "$1.pid" "$pid"
@@ -25,17 +26,32 @@ look_at_node() {
         tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | grep -E '^--(http|peer)=' | tell_lines "$1.endpoint"
         ! grep -qs '^State:.T' "/proc/$pid/status" || tell "$1.paused"
     else
-        tell "$1.down" "$(marked "$1/down")"
+        tell "$1.down" "$(marked "$at/down")"
         [ -z "$boot" ] || [ "$boot" = "$(this_boot)" ] || tell "$1.rebooted"
-        tail -n 5 "$1/node.log" 2>/dev/null | cut -c 1-4000 | tell_lines "$1.log"
+        tail -n 5 "$at/node.log" 2>/dev/null | cut -c 1-4000 | tell_lines "$1.log"
     fi
-    tell_lines "$1.cluster" <"$1/cluster.name"
-    tell "$1.build" "$(marked "$1/build")"
-    [ ! -f "$1/build/bundle.txt" ] || tell_lines "$1.bundle" <"$1/build/bundle.txt"
-    [ ! -f "$1/tls/node.key" ] || tell "$1.key"
-    [ ! -f "$1/tls/node.crt" ] || tell_lines "$1.certificate" <"$1/tls/node.crt"
-    [ ! -d "$1/data" ] || tell "$1.data"
+    [ ! -r "$at/cluster.name" ] || tell_lines "$1.cluster" <"$at/cluster.name"
+    tell "$1.build" "$(marked "$at/build")"
+    [ ! -r "$at/build/bundle.txt" ] || tell_lines "$1.bundle" <"$at/build/bundle.txt"
+    [ ! -f "$at/tls/node.key" ] || tell "$1.key"
+    [ ! -r "$at/tls/node.crt" ] || tell_lines "$1.certificate" <"$at/tls/node.crt"
+    [ ! -d "$at/data" ] || tell "$1.data"
     [ ! -L "$units/default.target.wants/$unit-$1.service" ] || tell "$1.enabled"
+}
+
+# look_at_member NODE: a member is there as long as its process or its store is, whatever else is gone.
+look_at_member() {
+    find_member "$1"
+    if may_have_store "$1"; then
+        tell "$1.store"
+    elif [ -z "$pid" ] && { [ -z "$present" ] || [ ! -f "$folder/$1/tls/node.key" ]; }; then
+        return 0
+    fi
+    [ -n "$held" ] || judge_server
+    held="$held $1"
+    tell "$1.held"
+    look_at_node "$1"
+    judge_node "$1"
 }
 
 # look REVISION: also tells the server's copy of the record, unless it is of this revision.
@@ -47,20 +63,26 @@ look() {
     tell addresses "$(own_addresses)"
     ! has_systemd || tell systemd
     ! lingers || tell lingers
-    nearest=$folder
-    until [ -e "$nearest" ]; do nearest=$(dirname "$nearest"); done
-    tell disk "$(df -Pk "$nearest" | tail -n 1)"
+    tell disk "$(df -Pk "$(nearest_to "$folder")" | tail -n 1)"
+    present=$(cluster_of_folder) held=
+    if [ -z "$present" ] || [ "$present" = "$cluster" ]; then
+        for member in $members; do look_at_member "$member"; done
+    fi
     cd "$folder" 2>/dev/null || return 0
-    tell id "$(marked cluster.id)"
+    tell id "$present"
     tell revision "$(marked cluster.revision)"
     tell lock "$(lock_holder)"
-    [ ! -f cluster.json ] || [ "$(marked cluster.revision)" = "$1" ] || tell_lines record <cluster.json
+    [ ! -r cluster.json ] || [ "$(marked cluster.revision)" = "$1" ] || tell_lines record <cluster.json
     for node in */cluster.name; do
-        case ${node%/*} in *[!A-Za-z0-9._-]*) ;; *) look_at_node "${node%/*}" ;; esac
+        node=${node%/*}
+        case "$held " in *" $node "*) continue ;; esac
+        case $node in *[!A-Za-z0-9._-]*) continue ;; esac
+        find_process "$node"
+        look_at_node "$node"
     done
     [ ! -e backup/timer ] && [ ! -f "$units/$unit.backup.timer" ] || tell timer
     tell backup "$(marked backup/result)"
-    [ ! -f backup/words ] || tell_lines backup.words <backup/words
+    [ ! -r backup/words ] || tell_lines backup.words <backup/words
     look_at_backups
 }
 
@@ -76,15 +98,14 @@ examine() {
     cat /proc/net/udp /proc/net/udp6 2>/dev/null | grep ' 07 ' | tell_lines socket
     (look none)
     tell folder "$folder"
-    nearest=$folder
-    until [ -e "$nearest" ]; do nearest=$(dirname "$nearest"); done
+    nearest=$(nearest_to "$folder")
     [ -d "$nearest" ] && [ -w "$nearest" ] || tell unwritable "$nearest"
     case $(stat -f -c %T "$nearest" 2>/dev/null) in nfs* | cifs | smb* | afs | ceph) tell network-disk ;; esac
     if cd "$folder" 2>/dev/null; then
         for entry in * .[!.]*; do
             case $entry in lost+found | backups | backups-until-*) ;; *) [ ! -e "$entry" ] || tell entry "$entry" ;; esac
         done
-        for build in builds/*/bundle.txt; do [ ! -f "$build" ] || tell build "$(basename "${build%/*}")"; done
+        for build in builds/*; do ! judge_build "$build" >/dev/null || tell build "${build##*/}"; done
     fi
     tell time "$(date +%s)"
 }
