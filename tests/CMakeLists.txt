@@ -99,7 +99,7 @@ if(TARGET usage_services_test)
 endif()
 
 ringmaster_python_test(hosts_self_test support/hosts/hosts_test.py slow)
-foreach(subject under_load checks systemd alerts way_back examples)
+foreach(subject under_load checks systemd alerts maintenance way_back examples)
     ringmaster_python_test(hosts_${subject}_test cluster/servers/${subject}_test.py slow)
 endforeach()
 

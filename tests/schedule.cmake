@@ -11,7 +11,7 @@ set(loading_tests cluster_chaos cluster_kill_cycles cluster_ring_change_under_lo
 # These take minutes, like those with the label "long".
 set(lengthy_tests
     cluster_servers_backups cluster_servers_broken_cluster cluster_servers_jobs compat_servers compat_stored_data
-    hosts_alerts hosts_checks hosts_systemd usage_examples usage_help_examples)
+    hosts_alerts hosts_checks hosts_maintenance hosts_systemd usage_examples usage_help_examples)
 
 # These take about a minute, and are the first of the remaining tests of processes.
 set(middling_tests

@@ -29,8 +29,11 @@ Result<QString> serverNamed(const ClusterRecord& record, const QString& name)
 Result<QString> serverToFetchFrom(const Invocation& in, ServerShell& shell, const QString& folder,
                                   ClusterRecord& record)
 {
-    if (in.isSet(u"on"_s))
+    if (in.isSet(u"on"_s)) {
+        if (!serverNamed(record, in.value(u"on"_s)))
+            lookAtServers(shell, folder, record, Look::ForRecord);
         return serverNamed(record, in.value(u"on"_s));
+    }
     QList<ServerStatus> servers;
     QStringList words{u"No server that answers has a good backup."_s};
     for (const ServerFindings& found : lookAtServers(shell, folder, record)) {

@@ -31,7 +31,8 @@ constexpr qint64 detailIntervalMs = 3000;
 bool needsConfirmation(JobKind kind)
 {
     using enum JobKind;
-    return QList{Rejoin, Add, Replace, Retire, Configure, Upgrade, GoBack, NewAuthority}.contains(kind);
+    return QList{Rejoin, Add, Replace, Retire, Configure, Upgrade, GoBack, Maintain, NewAuthority}.contains(
+        kind);
 }
 
 // The plan goes to standard output, and the progress to standard error.

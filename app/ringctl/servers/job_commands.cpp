@@ -52,6 +52,17 @@ ExitCode mend(const Invocation& in)
     return runJob(in, request);
 }
 
+ExitCode maintain(const Invocation& in)
+{
+    if (!in.isSet(u"reboot"_s) && !in.isSet(u"run"_s))
+        return fail(ExitCode::Usage, u"usage"_s, u"Give --reboot, --run COMMAND, or both."_s, in.json);
+    return runJob(in, JobRequest{.kind = JobKind::Maintain,
+                                 .servers = typedList(in.arguments.join(u',')),
+                                 .command = in.value(u"run"_s),
+                                 .reboots = in.isSet(u"reboot"_s),
+                                 .isForced = in.isSet(u"force"_s)});
+}
+
 ExitCode renew(const Invocation& in)
 {
     return runJob(in,
@@ -132,7 +143,7 @@ QList<Command> upkeepCommands()
              .argumentCount = 1,
              .summary = u"Take a running or dead node, or a whole server, out of the cluster for good."_s,
              .help =
-                 u"NODE may name several nodes or servers, separated by commas. A running node hands its data over first. A dead one is removed, and the others restore its replicas. On a server, the node's key is then revoked and its files are removed; data that it has not handed over stays."_s,
+                 u"NODE may name several nodes or servers, separated by commas. A running node hands its data over first. A dead one is removed, and the others restore its replicas. On a server, the node's key is then revoked and its files are removed; data that it has not handed over stays.\nSERVER/NODE stops and removes only what a replaced or retired node has left on that server."_s,
              .options = {{u"force"_s, u"Retire even if keys lose a quorum or a replica."_s}},
              .run = retire,
              .signpost =
@@ -147,6 +158,19 @@ QList<Command> upkeepCommands()
                  programOptions() + JobOptions{{u"back"_s, u"Return to the build before the last upgrade."_s},
                                                rollingForceOption()},
              .run = upgrade}),
+        asJob(
+            {.name = u"cluster maintain"_s,
+             .arguments = u"[SERVER...]"_s,
+             .summary = u"Reboot servers or run a command there, one at a time and without an alert."_s,
+             .help =
+                 u"Each server stops its nodes, runs the command, reboots, and starts its nodes. The next one begins when they serve and have their hints. Without SERVER, all servers take their turns. If the command fails, the nodes start again and the job stops."_s,
+             .options = {{u"reboot"_s,
+                          u"Reboot each server. The account must be allowed to, without a password."_s},
+                         {u"run"_s, u"Run this with sh, in the account's home and without a terminal."_s,
+                          u"COMMAND"_s},
+                         rollingForceOption()},
+             .run = maintain,
+             .optionalCount = ClusterRecord::maxNodes}),
         asJob(
             {.name = u"cluster renew"_s,
              .arguments = {},

@@ -11,6 +11,7 @@
 #include "app/ringctl/servers/ssh_prompt.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/node_routes.h"
+#include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/admin/servers/server_agent.h"
 
 #include <QJsonArray>
@@ -26,11 +27,12 @@ template <class Work>
 auto onServerOfNode(const Invocation& in, Work work)
 {
     using Outcome = std::invoke_result_t<Work, const ClusterRecord&, const ServerAgent&>;
-    return folderFrom(in).and_then(ClusterRecord::read).and_then([&](const ClusterRecord& record) -> Outcome {
+    return folderFrom(in).and_then(ClusterRecord::read).and_then([&](ClusterRecord record) -> Outcome {
+        const std::shared_ptr<ServerShell> shell = terminalShell(record.sshConfig);
+        lookAtServers(*shell, folderFrom(in).value_or(QString()), record, Look::ForRecord);
         const NodeRecord* node = record.node(in.arguments.first());
         if (node == nullptr || node->phase == NodeRecord::Phase::Retired)
             return std::unexpected(record.noSuchNode(in.arguments.first()));
-        const std::shared_ptr<ServerShell> shell = terminalShell(record.sshConfig);
         return work(record, ServerAgent::of(*shell, record, node->server));
     });
 }

@@ -61,6 +61,7 @@ ManagedNode managedNodeOf(const NodeRecord& node, const ServerStatus& server, co
     ManagedNode managed =
         managedNodeOf(process == server.nodes.end() ? ProcessStatus{.node = node.name} : *process);
     managed.server = node.server;
+    managed.hasNewHostKey = server.hasNewHostKey;
     managed.isMember = node.phase == NodeRecord::Phase::Member;
     if (managed.state == ManagedNode::State::Unknown || managed.state == ManagedNode::State::Missing)
         return managed;
@@ -100,6 +101,7 @@ std::optional<ManagerFacts> managerFactsOf(const ManagerView& view)
         facts.nodes.append(
             managedNodeOf(node, server == view.servers.end() ? ServerStatus() : *server, record));
     }
+    facts.leftovers = view.leftovers;
     facts.isOnServers = true;
     facts.holdsAuthority = view.holdsAuthority;
     facts.isAuthoritySaved = view.isAuthoritySaved;

@@ -14,8 +14,9 @@ namespace ringmaster {
 
 // What the caller knows besides the nodes' answers. All empty for a cluster that it has only connected to.
 struct ManagerView {
-    std::optional<ClusterRecord> record = {}; // of a cluster on servers
-    QList<ServerStatus> servers = {};         // of that cluster
+    std::optional<ClusterRecord> record = {};  // of a cluster on servers
+    QList<ServerStatus> servers = {};          // of that cluster
+    QMap<QString, QStringList> leftovers = {}; // see runningLeftovers()
     bool holdsAuthority = false;
     bool isAuthoritySaved = false;
     QDateTime loginExpires = {};

@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/leftovers.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/admin/servers/server_agent.h"
@@ -12,28 +13,9 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-QMap<QString, ServerFindings> lookAtServers(ServerShell& shell, const QString& folder, ClusterRecord& record)
-{
-    QMap<QString, ServerFindings> found;
-    for (;;) { // A newer record may name further servers.
-        QStringList unseen = record.servers();
-        unseen.removeIf([&found](const QString& server) { return found.contains(server); });
-        if (unseen.isEmpty())
-            return found;
-        std::vector<ServerFindings> told(unseen.size());
-        inParallel(unseen.size(), [&](qsizetype index) {
-            told[index] = ServerAgent::of(shell, record, unseen.at(index)).look(record.revision);
-        });
-        for (const ServerFindings& server : told) {
-            found.insert(server.status.server, server);
-            record = keepNewerCopy(folder, record, server);
-        }
-    }
-}
-
 ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterRecord record)
 {
-    const QMap<QString, ServerFindings> found = lookAtServers(shell, folder, record);
+    const QMap<QString, ServerFindings> found = lookAtServers(shell, folder, record, Look::AlsoFormerServers);
     for (const ServerFindings& server : found)
         mendLogin(shell, folder, record, server);
     const QList<NodeRecord> nodes = record.activeNodes();
@@ -45,6 +27,7 @@ ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterReco
     const QList<CertificateInfo> login =
         certificatesInFile(loginFilesIn(folder).certificate).value_or(QList<CertificateInfo>());
     ManagerView view{.record = record,
+                     .leftovers = runningLeftovers(record, found),
                      .holdsAuthority = holdsAuthority(folder),
                      .isAuthoritySaved = isAuthoritySaved(folder),
                      .loginExpires = login.value(0).expires};

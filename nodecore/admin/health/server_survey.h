@@ -3,14 +3,9 @@
 #pragma once
 
 #include "nodecore/admin/health/health_check.h"
-#include "nodecore/admin/servers/server_findings.h"
+#include "nodecore/admin/servers/record_copies.h"
 
 namespace ringmaster {
-
-class ServerShell;
-
-// Also takes a newer record from the servers.
-QMap<QString, ServerFindings> lookAtServers(ServerShell& shell, const QString& folder, ClusterRecord& record);
 
 // Looks at the servers, and opens the way to the nodes that run.
 ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterRecord record);

@@ -5,6 +5,8 @@
 
 namespace ringmaster {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 // All members except the lost ones count as up.
@@ -28,14 +30,27 @@ bool hasPrimariesWithout(const QStringList& lost, ClusterSnapshot snapshot)
 
 } // namespace
 
-bool ClusterSurvey::keepsQuorumsWithout(const QString& name) const
+bool ClusterSurvey::keepsQuorumsWithout(const QStringList& names) const
 {
-    return hasPrimariesWithout(unwell() << name, snapshot);
+    return hasPrimariesWithout(unwell() + names, snapshot);
 }
 
-bool ClusterSurvey::couldKeepQuorumsWithout(const QString& name) const
+bool ClusterSurvey::couldKeepQuorumsWithout(const QStringList& names) const
 {
-    return hasPrimariesWithout({name}, snapshot);
+    return hasPrimariesWithout(names, snapshot);
+}
+
+QString ClusterSurvey::whyNeeded(const QStringList& names) const
+{
+    if (!snapshot.connected)
+        return snapshot.problem;
+    if (isRingChanging)
+        return u"A change of the ring is running."_s;
+    if (keepsQuorumsWithout(names))
+        return {};
+    QStringList others = unwell();
+    others.removeIf([&names](const QString& other) { return names.contains(other); });
+    return u"Some keys would lose their quorum, because they cannot count on %1."_s.arg(others.join(u", "_s));
 }
 
 QStringList ClusterSurvey::unwell() const

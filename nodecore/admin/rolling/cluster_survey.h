@@ -25,11 +25,13 @@ struct ClusterSurvey {
     bool isRingChanging = false;
     QMap<QString, MemberSurvey> members; // by name
 
-    // Returns true if every key keeps R and W primaries without the member and without those that are not
+    // Returns true if every key keeps R and W primaries without these members and without those that are not
     // well.
-    bool keepsQuorumsWithout(const QString& name) const;
+    bool keepsQuorumsWithout(const QStringList& names) const;
     // The same if all other members were well.
-    bool couldKeepQuorumsWithout(const QString& name) const;
+    bool couldKeepQuorumsWithout(const QStringList& names) const;
+    // Returns why these members must not stop now; empty if they may.
+    QString whyNeeded(const QStringList& names) const;
     // Returns the members of the ring that do not count for a quorum now.
     QStringList unwell() const;
     // Returns the members that answer, but do not reach this member or are not reached by it.

@@ -25,6 +25,14 @@ RollingRestart::RollingRestart(QStringList nodes, Time timeout)
         enter(Stage::Done, {}, u"There is no node to restart."_s);
 }
 
+RollingRestart RollingRestart::returnOf(const QString& node)
+{
+    RollingRestart run({node});
+    run.m_stage = Stage::Asking;
+    run.restartAccepted({});
+    return run;
+}
+
 void RollingRestart::observe(const ClusterSurvey& survey, Time now)
 {
     if (m_stage == Stage::Checking)
@@ -37,7 +45,7 @@ void RollingRestart::check(const ClusterSurvey& survey, Time now)
 {
     const MemberSurvey own = survey.members.value(node());
     const bool isRingKnown = survey.snapshot.connected && !survey.isRingChanging;
-    if (isRingKnown && !survey.couldKeepQuorumsWithout(node()))
+    if (isRingKnown && !survey.couldKeepQuorumsWithout({node()}))
         return end(
             Stage::Stopped,
             u"Without %1 some keys have too few replicas for R=%2 or W=%3, even if all other nodes are "
@@ -60,15 +68,7 @@ QString RollingRestart::obstacle(const ClusterSurvey& survey) const
 {
     if (const MemberSurvey own = survey.members.value(node()); !own.answers)
         return u"It does not answer. %1"_s.arg(own.problem).trimmed();
-    if (!survey.snapshot.connected)
-        return survey.snapshot.problem;
-    if (survey.isRingChanging)
-        return u"A change of the ring is running."_s;
-    if (survey.keepsQuorumsWithout(node()))
-        return {};
-    QStringList others = survey.unwell();
-    others.removeAll(node());
-    return u"Some keys would lose their quorum, because they cannot count on %1."_s.arg(others.join(u", "_s));
+    return survey.whyNeeded({node()});
 }
 
 void RollingRestart::restartAccepted(Time now)

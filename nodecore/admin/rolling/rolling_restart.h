@@ -28,6 +28,8 @@ public:
 
     // nodes: in the order of their restarts. timeout: for each stage after a node's restart.
     explicit RollingRestart(QStringList nodes, Time timeout = defaultTimeout);
+    // Begins in the stage Returning, for a node that the caller has started.
+    static RollingRestart returnOf(const QString& node);
 
     // The survey must have begun after the previous call of any of these functions.
     void observe(const ClusterSurvey& survey, Time now);

@@ -5,10 +5,12 @@
 #include "nodecore/admin/servers/cluster_authority.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/record_copies.h"
-#include "nodecore/client/member_calls.h"
+#include "nodecore/client/node_client.h"
+#include "nodecore/protocol/health/node_report.h"
+#include "nodecore/protocol/route.h"
 
 #include <QEventLoop>
-#include <QFile>
+#include <QTimer>
 
 namespace ringmaster {
 
@@ -21,18 +23,22 @@ bool isAcceptedNow(const QString& certificate, const ClusterRecord& record)
     return isAccepted(stateOfCertificate(certificate, record, QDateTime::currentDateTimeUtc()));
 }
 
-bool opensCluster(const CredentialFiles& login, const QList<QUrl>& nodes)
+// Asks a node instead of the servers, because a login takes long.
+bool isCurrent(const QString& folder, const ClusterRecord& record, const QList<QUrl>& nodes)
 {
-    bool opens = false;
+    constexpr std::chrono::seconds waitForReport{2};
+    bool seemsCurrent = true;
     QEventLoop loop;
     NodeClient client(nodes);
-    client.setCredentials(Credentials::load(login).value_or(Credentials::anonymous()));
-    askForMembers(client, &loop, [&](const ClientResult<ClusterSnapshot>& cluster) {
-        opens = cluster.has_value();
+    client.setCredentials(Credentials::load(loginFilesIn(folder)).value_or(Credentials::anonymous()));
+    client.json(route::report, &loop, [&](const ClientResult<QJsonObject>& answer) {
+        const NodeReport report = nodeReportFrom(answer.value_or(QJsonObject()), {}).value_or(NodeReport());
+        seemsCurrent = answer && report.server.value_or(ServerReport()).revision <= record.revision;
         loop.quit();
     });
+    QTimer::singleShot(waitForReport, &loop, &QEventLoop::quit);
     loop.exec();
-    return opens;
+    return seemsCurrent;
 }
 
 } // namespace
@@ -72,17 +78,9 @@ void mendLogin(ServerShell& shell, const QString& folder, const ClusterRecord& r
 Result<OpenRoutes> openRoutesWithLogin(ServerShell& shell, const QString& folder, ClusterRecord record)
 {
     Result<OpenRoutes> routes = openRoutes(shell, record, loginFilesIn(folder));
-    if (!routes || !QFile::exists(borrowedLoginIn(folder)) ||
-        opensCluster(loginFilesIn(folder), routes->urls))
+    if (!routes || isCurrent(folder, record, routes->urls))
         return routes;
-    const QStringList servers = record.servers();
-    std::vector<ServerFindings> told(servers.size());
-    inParallel(servers.size(), [&](qsizetype index) {
-        told[index] = ServerAgent::of(shell, record, servers.at(index)).look(record.revision);
-    });
-    for (const ServerFindings& found : told)
-        record = keepNewerCopy(folder, record, found);
-    for (const ServerFindings& found : told)
+    for (const ServerFindings& found : lookAtServers(shell, folder, record, Look::ForRecord))
         mendLogin(shell, folder, record, found);
     return openRoutes(shell, record, loginFilesIn(folder));
 }

@@ -17,8 +17,8 @@ namespace ringmaster {
 void mendLogin(ServerShell& shell, const QString& folder, const ClusterRecord& record,
                const ServerFindings& found, const std::stop_token& stop = {});
 
-// Like openRoutes(). If the nodes refuse a borrowed login, takes the newest record and another login from the
-// servers.
+// Like openRoutes(). If the nodes refuse the login or have a later record, takes the newest record and, if
+// need be, another login from the servers.
 [[nodiscard]] Result<OpenRoutes> openRoutesWithLogin(ServerShell& shell, const QString& folder,
                                                      ClusterRecord record);
 

@@ -14,10 +14,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // In the order of JobKind.
-constexpr std::array jobWords{"create",  "start",   "rejoin",        "mend",      "stop",
-                              "add",     "replace", "retire",        "configure", "upgrade",
-                              "go-back", "renew",   "new-authority", "schedule",  "back-up",
-                              "adopt",   "destroy", "continue",      "abandon"};
+constexpr std::array jobWords{"create",  "start",    "rejoin",  "mend",          "stop",
+                              "add",     "replace",  "retire",  "configure",     "upgrade",
+                              "go-back", "maintain", "renew",   "new-authority", "schedule",
+                              "back-up", "adopt",    "destroy", "continue",      "abandon"};
 static_assert(jobWords.size() == static_cast<size_t>(JobKind::Abandon) + 1);
 
 } // namespace
@@ -69,6 +69,9 @@ QString titleOf(const JobRequest& request)
         return u"Upgrading, one node at a time"_s;
     case JobKind::GoBack:
         return u"Going back to the previous build, one node at a time"_s;
+    case JobKind::Maintain:
+        return u"%1 %2, one at a time"_s.arg(request.command.isEmpty() ? u"Rebooting"_s : u"Maintaining"_s,
+                                             servers.isEmpty() ? u"the servers"_s : servers);
     case JobKind::Renew:
         return u"Renewing the certificates"_s;
     case JobKind::NewAuthority:
@@ -111,6 +114,13 @@ QJsonObject toJson(const JobRequest& request)
                        {u"authority"_s, request.authority},
                        {u"ssh_config"_s, request.sshConfig},
                        {u"forced"_s, request.isForced}};
+    if (request.kind == JobKind::Maintain)
+        object.insert(u"maintenance"_s,
+                      QJsonObject{{u"command"_s, request.command},
+                                  {u"reboots"_s, request.reboots},
+                                  {u"done"_s, QJsonArray::fromStringList(request.progress.done)},
+                                  {u"server"_s, request.progress.server},
+                                  {u"turn"_s, request.progress.turn}});
     if (request.backup)
         object.insert(u"backup"_s, scheduleJson(*request.backup));
     if (request.rebuilds)
@@ -133,6 +143,7 @@ std::optional<JobRequest> jobRequestFrom(const QJsonObject& object)
     if (word == jobWords.end())
         return std::nullopt;
     const QJsonValue number = object.value("backup_number"_L1);
+    const QJsonValue maintenance = object.value("maintenance"_L1);
     return JobRequest{.kind = static_cast<JobKind>(word - jobWords.begin()),
                       .cluster = text("cluster"),
                       .servers = list("servers"),
@@ -150,6 +161,11 @@ std::optional<JobRequest> jobRequestFrom(const QJsonObject& object)
                       .programFolder = text("program_folder"),
                       .installed = text("installed"),
                       .chosenBuilds = textMapFrom(object.value("chosen_builds"_L1)),
+                      .command = maintenance["command"_L1].toString(),
+                      .reboots = maintenance["reboots"_L1].toBool(),
+                      .progress = {.done = maintenance["done"_L1].toVariant().toStringList(),
+                                   .server = maintenance["server"_L1].toString(),
+                                   .turn = maintenance["turn"_L1].toInteger()},
                       .backup = scheduleChangeFrom(object.value("backup"_L1)),
                       .rebuilds = object.contains("backup_folder"_L1),
                       .backupFolder = text("backup_folder"),

@@ -29,6 +29,7 @@ enum class JobKind {
     Configure,    // * settings, unset
     Upgrade,      // the programs
     GoBack,       // to the build before the last upgrade, also before an unfinished one
+    Maintain,     // servers, or all of them; command, reboots; isForced
     Renew,        // the certificates
     NewAuthority, // isForced
     Schedule,     // backup; nothing ends the schedule
@@ -44,6 +45,13 @@ enum class StoreRemedy {
     Rejoin,    // sets the store aside; the other members refill the node
     Rebuild,   // keeps what can be read of a damaged store
     TrustCopy, // serves from an outdated store
+};
+
+struct MaintenanceProgress {
+    QStringList done = {}; // servers
+    QString server = {};   // whose turn has begun; empty between two turns
+    qint64 turn = 0;       // tells this turn from the server's earlier ones
+    friend bool operator==(const MaintenanceProgress&, const MaintenanceProgress&) = default;
 };
 
 struct JobRequest {
@@ -72,6 +80,10 @@ struct JobRequest {
 
     // Upgrade fills this in, by server, so that another machine continues with the same builds.
     QMap<QString, QString> chosenBuilds = {};
+
+    QString command = {}; // for sh, on a server whose nodes are stopped
+    bool reboots = false;
+    MaintenanceProgress progress = {}; // Maintain fills this in
 
     std::optional<ScheduleChange> backup = {};
     // Create: the new cluster succeeds a lost one, and gets its keys, users and settings from a backup.

@@ -35,6 +35,7 @@ struct JobPlan {
 struct JobWaits {
     std::chrono::seconds failureDetection{20}; // until the members notice that a node has ended
     std::chrono::seconds missingMember{30};    // until a member returns that a refill needs
+    std::chrono::seconds serverReturn{600};    // until a server is back from a reboot
 };
 
 class JobRun : public QObject {

@@ -23,9 +23,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Longer than scripts/control.sh waits for a node to stop and to start.
-constexpr std::chrono::seconds nodeActTimeout{150};
-
 QString serverScript(const QStringList& names)
 {
     loadServerScripts();
@@ -40,8 +37,8 @@ QString serverScript(const QStringList& names)
 
 Result<ToldFacts> runOnServer(const ServerAgent& agent, const QString& commands, ShellCall how)
 {
-    static const QString functions =
-        serverScript({u"common"_s, u"look"_s, u"control"_s, u"backups"_s, u"install"_s, u"mend"_s});
+    static const QString functions = serverScript(
+        {u"common"_s, u"look"_s, u"control"_s, u"backups"_s, u"install"_s, u"mend"_s, u"maintenance"_s});
     how.server = agent.sshName;
     how.stop = agent.stop;
     how.isPoll = agent.isPoll;
@@ -56,7 +53,7 @@ Result<ToldFacts> runOnServer(const ServerAgent& agent, const QString& commands,
     if (output)
         return ToldFacts(*output);
     Error error = output.error();
-    if (!error.message.contains(agent.sshName))
+    if (!error.message.contains(agent.sshName) && error.code != ErrorCode::Foreign)
         error.message = u"%1: %2"_s.arg(agent.sshName, error.message);
     return std::unexpected(error);
 }
@@ -65,6 +62,7 @@ ServerFindings findingsOf(const ServerAgent& agent, const Result<ToldFacts>& tol
 {
     ServerFindings found =
         told ? findingsFrom(agent.server, *told) : silentServer(agent.server, told.error().message);
+    found.status.hasNewHostKey = !told && told.error().code == ErrorCode::Foreign;
     found.status.jumpHost = agent.shell->jumpHostOf(agent.sshName, agent.stop);
     return found;
 }
@@ -75,7 +73,7 @@ ServerAgent ServerAgent::of(ServerShell& shell, const ClusterRecord& record, con
                             std::stop_token stop)
 {
     // A retired node may have had another folder there.
-    const QList<NodeRecord> nodes = record.nodes + record.nodesOn(server);
+    const QList<NodeRecord> nodes = record.formerPlaces + record.nodes + record.nodesOn(server);
     const auto last = std::find_if(nodes.rbegin(), nodes.rend(),
                                    [&server](const NodeRecord& node) { return node.server == server; });
     return {.shell = &shell,

@@ -20,7 +20,7 @@ struct ServerAgent {
     std::stop_token stop = {};
     bool isPoll = false; // see ShellCall
 
-    // REQUIRES: the record has a node on the server, which may be retired.
+    // REQUIRES: the record has a node on the server, which may be retired or a former place.
     static ServerAgent of(ServerShell& shell, const ClusterRecord& record, const QString& server,
                           std::stop_token stop = {});
 
@@ -43,6 +43,8 @@ struct ServerAgent {
     [[nodiscard]] Result<void> put(const ClusterRecord& record, const QList<NodeRecord>& nodes) const;
 
     static constexpr int maxLogLines = 10'000;
+    // Longer than scripts/control.sh waits for a node to stop and to start.
+    static constexpr std::chrono::seconds nodeActTimeout{150};
 };
 
 // Calls work(0) to work(count - 1) on threads of their own, and returns when all have returned.

@@ -35,7 +35,7 @@ public:
 
     // Returns the standard output, at most 4 MiB. Fails with Conflict and the last line of standard error if
     // the script ends with another code than 0. Any other code means that the server was not reached or has
-    // not answered; the script may then have run, wholly or partly.
+    // not answered; the script may then have run, wholly or partly. Foreign means a changed host key.
     [[nodiscard]] virtual Result<QString> run(const ShellCall& call) = 0;
 
     // From now on all connections of this process to the node go through the server, until closeTunnel() or

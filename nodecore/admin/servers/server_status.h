@@ -32,8 +32,9 @@ struct FileFlaw {
 struct ServerStatus {
     QString server;
     bool answers = false;
-    QString problem = {}; // why it does not
-    QString system = {};  // "Debian 13"
+    QString problem = {};       // why it does not
+    bool hasNewHostKey = false; // so ssh has refused to log in
+    QString system = {};        // "Debian 13"
     QString jumpHost = {};
     qint64 diskBytes = 0;
     qint64 freeBytes = 0;

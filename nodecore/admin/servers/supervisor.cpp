@@ -2,10 +2,12 @@
 #include "nodecore/admin/servers/supervisor.h"
 
 #include "nodecore/admin/servers/borrowed_login.h"
+#include "nodecore/admin/servers/leftovers.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/admin/servers/server_agent.h"
 
+#include <QDeadlineTimer>
 #include <QPointer>
 #include <QThreadPool>
 #include <QTimer>
@@ -19,6 +21,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::seconds lookInterval{3};
+constexpr std::chrono::seconds formerServerInterval{30}; // it may be gone for good
 
 // The way to a node is chosen anew for each of its processes, and after its server was away.
 struct ChosenRoute {
@@ -78,7 +81,9 @@ QList<ProcessStatus> processesOn(const ClusterRecord& record, const QList<Server
             continue; // its job has not installed it yet
         if (pending.contains(node.name))
             process.state = stateDuring(pending.value(node.name), process);
-        if (process.state == ProcessState::Unknown)
+        if (server->hasNewHostKey)
+            process.problem = server->problem;
+        else if (process.state == ProcessState::Unknown)
             process.problem = u"Its server %1 does not answer.\n%2"_s.arg(node.server, server->problem);
         else if (process.state != ProcessState::Missing && process.state != ProcessState::Died)
             process.problem.clear();
@@ -133,6 +138,7 @@ public:
     QMap<QString, Server> servers;
     QHash<QString, NodeAct> pending; // by node
     QTimer timer;
+    QDeadlineTimer nextFormerLook;
     std::stop_source stop;
     QThreadPool pool;
 };
@@ -198,6 +204,14 @@ QList<ServerStatus> Supervisor::servers() const
     return all;
 }
 
+QMap<QString, QStringList> Supervisor::leftovers() const
+{
+    QMap<QString, ServerFindings> found;
+    for (const QString& server : serversWithLeftovers(record()))
+        found.insert(server, m_impl->servers.value(server).found.value_or(ServerFindings()));
+    return runningLeftovers(record(), found);
+}
+
 ProcessStatus Supervisor::processOf(const QString& node) const
 {
     const NodeRecord* known = record().node(node);
@@ -214,6 +228,11 @@ void Supervisor::refresh()
         m_impl->record = *stored;
     for (const QString& server : record().servers())
         m_impl->look(server);
+    if (m_impl->nextFormerLook.hasExpired()) {
+        m_impl->nextFormerLook.setRemainingTime(formerServerInterval);
+        for (const QString& server : serversWithLeftovers(record()))
+            m_impl->look(server);
+    }
     if (isNews)
         Q_EMIT changed();
 }

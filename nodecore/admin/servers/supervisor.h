@@ -32,6 +32,7 @@ public:
     const ClusterRecord& record() const;
     // In the order of record().servers(). Until its first look, a server neither answers nor has a problem.
     QList<ServerStatus> servers() const;
+    QMap<QString, QStringList> leftovers() const; // see runningLeftovers()
     ProcessStatus processOf(const QString& node) const;
     // Looks at all servers now, instead of in a few seconds.
     void refresh();

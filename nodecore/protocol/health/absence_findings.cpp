@@ -234,6 +234,7 @@ void Absences::explainSilence()
 
 QList<Finding> Absences::explain()
 {
+    take(&ManagedNode::hasNewHostKey); // see serverFindings()
     if (explainTotalLoss())
         return m_findings;
     explainFiles();
@@ -262,9 +263,12 @@ std::optional<Finding> exclusionFinding(const Evidence& evidence)
     Finding finding{.code = FindingCode::NodeExcluded,
                     .subjects = evidence.placesOf({own->name}),
                     .effect = u"It cannot tell how the cluster is, and sends no heartbeat."_s};
+    // A sound node elsewhere may have the same name.
+    const QString server = evidence.servers.value(own->name);
+    const QString place = server.isEmpty() ? u"at "_s + snapshot.observerAddress : u"on "_s + server;
     if (snapshot.isObserverRemoved) {
         finding.severity = FindingSeverity::Notice;
-        finding.title = u"%1 still runs, but has been removed from the cluster"_s.arg(own->name);
+        finding.title = u"%1 still runs %2, but has been removed from the cluster"_s.arg(own->name, place);
         finding.remedy.advice = u"Ask a member for the findings."_s;
         return finding;
     }
@@ -277,9 +281,11 @@ std::optional<Finding> exclusionFinding(const Evidence& evidence)
         return std::nullopt;
     finding.title = about(refusers, u"%1 answers, but refuses the certificate of "_s,
                           u"%1 answer, but refuse the certificate of "_s) +
-                    own->name;
-    finding.remedy.advice = u"If this node has been replaced or retired, stop it for good. Otherwise run "
-                            "\"ringctl health\" on the machine that manages the cluster."_s;
+                    own->name + u' ' + place;
+    finding.remedy.advice =
+        u"If it was replaced or retired, stop only the process %1: a sound node elsewhere may "
+        "have its name now. \"ringctl health\" on the machine that manages the cluster names the command."_s
+            .arg(place);
     return finding;
 }
 

@@ -26,9 +26,9 @@ bool anyHasCode(const QList<Finding>& findings, std::initializer_list<FindingCod
 bool costsReplicas(const Finding& finding)
 {
     using enum FindingCode;
-    return hasCode(finding,
-                   {ClusterLost, ServerIncomplete, CertificateExpired, AddressChanged, NodePaused, NodeDown,
-                    StoreDamaged, ServerDown, ServerWiped, DiskFull, NoAnswer, NodeNotServing, Refilling});
+    return hasCode(finding, {ClusterLost, HostKeyChanged, ServerIncomplete, CertificateExpired,
+                             AddressChanged, NodePaused, NodeDown, StoreDamaged, ServerDown, ServerWiped,
+                             DiskFull, NoAnswer, NodeNotServing, Refilling});
 }
 
 // Each node has a copy of this list, and the copies differ for a few seconds after a change.
@@ -161,6 +161,8 @@ void addMissingAuthority(QList<Finding>& findings, const Evidence& evidence)
     const bool isNeeded = std::ranges::any_of(findings, [owesKey](const Finding& finding) {
         using enum RemedyAction;
         const ApiWord<RemedyAction>& action = finding.remedy.action;
+        if (finding.code == FindingCode::ServerReturned) // its key is revoked already
+            return false;
         return action == Replace || action == Reinstall || action == Retire || action == AddServer ||
                action == Renew || action == Continue || finding.code == FindingCode::AddressChanged ||
                ((finding.code == FindingCode::ServerBehind || action == Mend) && owesKey);
@@ -213,12 +215,14 @@ void markPlanned(QList<Finding>& findings, const Evidence& evidence)
                                     ? startOf(finding, snapshot).secsTo(snapshot.now) < longestRestartSeconds
                                     : hasCode(finding, {FindingCode::NodeNotServing,
                                                         FindingCode::ServerBehind, FindingCode::Refilling});
+        const bool isOfTurn =
+            isOfMaintenance(finding, startOf(finding, snapshot).secsTo(snapshot.now), evidence);
         // What was wrong before the job began is not the job's doing.
         const bool wasWrong = std::ranges::any_of(snapshot.earlier, [&finding](const Finding& earlier) {
             return earlier.identity() == finding.identity() && !earlier.isPlanned &&
                    earlier.severity != FindingSeverity::Notice;
         });
-        if (!evidence.isJobRunning || !mayBeOfJob || wasWrong ||
+        if (!evidence.isJobRunning || !(mayBeOfJob || isOfTurn) || wasWrong ||
             finding.severity == FindingSeverity::Critical)
             continue;
         finding.isPlanned = true;
@@ -320,7 +324,7 @@ ClusterHealth diagnose(const HealthSnapshot& snapshot)
         return healthWithOnly(*exclusion, u"This node is not part of the cluster"_s, snapshot);
     if (const std::optional<Finding> incompleteness = incompletenessFinding(evidence))
         return healthWithOnly(*incompleteness, u"The cluster is not complete"_s, snapshot);
-    QList<Finding> findings = absenceFindings(evidence);
+    QList<Finding> findings = absenceFindings(evidence) + serverFindings(evidence);
     if (!anyHasCode(findings, {FindingCode::ClusterLost})) {
         findings += networkFindings(evidence) + storeFindings(evidence);
         findings += backupFindings(evidence) + upkeepFindings(evidence);

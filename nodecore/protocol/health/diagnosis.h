@@ -35,7 +35,8 @@ struct ManagedNode {
     State state = State::Unknown;
     QString problem = {}; // a sentence that explains the state
     qint64 uptimeSeconds = 0;
-    bool isMember = true; // false: a job has not brought it onto the ring yet
+    bool isMember = true;       // false: a job has not brought it onto the ring yet
+    bool hasNewHostKey = false; // which is why its state is Unknown
     bool hasLostAddress = false;
     bool isServerFull = false;
     bool isServerBehind = false; // it has missed a job
@@ -48,6 +49,7 @@ struct ManagedNode {
 
 struct ManagerFacts {
     QList<ManagedNode> nodes = {};
+    QMap<QString, QStringList> leftovers = {}; // by server: former nodes that run there
     bool isOnServers = false;
     bool holdsAuthority = false;
     bool isAuthoritySaved = false; // as far as this machine knows
@@ -61,6 +63,7 @@ struct HealthSnapshot {
     QString cluster = {};
     QDateTime now = {};
     QString observer = {}; // the node that has gathered the reports; empty for a manager
+    QString observerAddress = {};
     QList<NodeReport> reports = {};
     QMap<QString, QString> unheard = {}; // by node, or by address: why it has sent no report
     QStringList refusers = {};           // the members that have rejected the observer's certificate

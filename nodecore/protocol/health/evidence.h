@@ -47,11 +47,14 @@ QString effectOf(const FailingSlots& failing, bool isFragile);
 std::optional<Finding> exclusionFinding(const Evidence& evidence);
 // Returns a finding until the cluster's creation has ended. No other remedy works then.
 std::optional<Finding> incompletenessFinding(const Evidence& evidence);
+// True if the finding is to be expected while a server is in maintenance. age: in seconds.
+bool isOfMaintenance(const Finding& finding, qint64 age, const Evidence& evidence);
 // The servers that make the backups, if none of them has sent a report.
 QStringList unheardBackupServers(const Evidence& evidence);
 
 // Each returns its findings in any order. A finding needs a start only if the rule knows it.
 QList<Finding> absenceFindings(const Evidence& evidence); // nodes and servers that are not there
+QList<Finding> serverFindings(const Evidence& evidence);  // changed host keys, and former nodes that run
 QList<Finding> networkFindings(const Evidence& evidence);
 QList<Finding> clientFindings(const Evidence& evidence); // ports for clients, logins and access tokens
 // Returns a finding if a port takes connections, and the probes' requests fail there.

@@ -23,6 +23,12 @@ struct Remedy {
     friend bool operator==(const Remedy&, const Remedy&) = default;
 };
 
+// A target of RemedyAction::Retire that means only what a former node has left on that server: "db2/n2".
+inline QString placeOfLeftover(const QString& server, const QString& node)
+{
+    return server + u'/' + node;
+}
+
 struct Finding {
     ApiWord<FindingCode> code;
     FindingSeverity severity = FindingSeverity::Warning;

@@ -122,6 +122,8 @@ struct ServerReport {
     QMap<QString, QString> servers = {}; // of all nodes, by their names
     bool isJobRunning = false;
     bool isJobUnfinished = false;
+    QString maintainedServer = {};    // whose turn it is in a maintenance that runs
+    qint64 revision = 0;              // of the server's copy of the record
     qint64 backupIntervalSeconds = 0; // 0: there is no schedule
     QStringList backupServers = {};   // of the schedule
     QDateTime timerSet = {};          // invalid: this server has no timer
@@ -138,6 +140,8 @@ struct ServerReport {
         json("servers", server.servers);
         json("job_running", server.isJobRunning);
         json("job_unfinished", server.isJobUnfinished);
+        json("maintained_server", server.maintainedServer);
+        json("revision", server.revision);
         json("backup_interval_s", server.backupIntervalSeconds);
         json("backup_servers", server.backupServers);
         json("timer_set", server.timerSet);

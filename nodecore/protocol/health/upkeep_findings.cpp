@@ -204,7 +204,7 @@ QList<Finding> serverUpkeepFindings(const Evidence& evidence)
                                         u"%1 do not start their nodes after a reboot"_s),
                          .remedy = {.advice = evidence.managed(unsupervised.first())->rebootRemedy}});
     const QStringList closed = evidence.membersWhere([&evidence](const ManagedNode& node) {
-        return node.state == ManagedNode::State::Unknown && evidence.isUp(node.name);
+        return node.state == ManagedNode::State::Unknown && !node.hasNewHostKey && evidence.isUp(node.name);
     });
     if (const QStringList servers = evidence.placesOf(closed); !servers.isEmpty())
         findings.append({.code = FindingCode::Unknown,

@@ -91,8 +91,10 @@ void HealthMonitor::gather()
     m_deadline.start(reportTimeout);
     // A member without a link is asked too: if it answers, the network is split.
     for (const MemberView& each : m_cluster.members().members) {
-        if (each.member.id == m_cluster.id())
+        if (each.member.id == m_cluster.id()) {
             m_snapshot.isObserverRemoved = each.member.state == MemberState::Removed;
+            m_snapshot.observerAddress = each.member.httpAddress;
+        }
         if (each.member.id == m_cluster.id() || !isOnRing(each.member))
             continue;
         ++m_awaited;

@@ -102,6 +102,7 @@ std::optional<ServerReport> serverReportAround(const QString& dataFolder, const 
     ServerReport report{
         .isJobRunning = locked.isValid() && locked.secsTo(QDateTime::currentDateTimeUtc()) < lockLastsSeconds,
         .isJobUnfinished = record["unfinished"_L1].isObject(),
+        .revision = record["revision"_L1].toInteger(),
         .backupIntervalSeconds =
             backupTimesOf(schedule["when"_L1].toString()).value_or(BackupTimes()).interval.count(),
         .backupServers = backupServersIn(schedule),
@@ -110,6 +111,8 @@ std::optional<ServerReport> serverReportAround(const QString& dataFolder, const 
         .lastGoodBackup = markedTime(markedText(folder.filePath(u"backup/verified"_s))),
         .backup = dutyResultIn(folder.filePath(u"backup/result"_s), folder.filePath(u"backup/words"_s)),
         .copy = dutyResultIn(folder.filePath(u"backup/copied"_s), folder.filePath(u"backup/copy-words"_s))};
+    if (report.isJobRunning)
+        report.maintainedServer = record["unfinished"_L1]["maintenance"_L1]["server"_L1].toString();
     report.hasLostTimer = report.timerSet.isValid() && !QFile::exists(timer);
     // The scripts of the release 00c2173e keep only the last result.
     if (!report.backup.hasFailed)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Jobs on a cluster where several things are wrong at once. The servers are folders of this machine.
+#include "nodecore/admin/health/remedies.h"
+#include "nodecore/admin/health/server_survey.h"
 #include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/certificate_rules.h"
 #include "nodecore/io/tls/pki_folder.h"
@@ -34,7 +36,18 @@ private Q_SLOTS:
 
         m_cluster->shell->regain(u"db4"_s);
         QCOMPARE(stateOn(u"db4"_s, u"n4"_s), CertificateState::Foreign);
-        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db4"_s}}));
+        ServerCluster::write(m_cluster->pathOn(u"db4"_s, u"n4/run"_s),
+                             QString::fromUtf8(contentOf(m_cluster->pathOn(u"db1"_s, u"n1/run"_s))));
+        QVERIFY(
+            ServerAgent::of(*m_cluster->shell, m_cluster->record(), u"db4"_s).act(u"n4"_s, NodeAct::Start));
+        const ManagerView view = surveyServers(*m_cluster->shell, m_cluster->folder(), m_cluster->record());
+        const auto health = m_cluster->ask<ClusterHealth>(
+            loginFilesIn(m_cluster->folder()), [&](NodeClient& client, QObject* context, auto done) {
+                checkHealth(client, view, {}, context, done);
+            });
+        const auto found = std::ranges::find(health->findings, u"server_returned:db4"_s, &Finding::identity);
+        QVERIFY(found != health->findings.end());
+        VERIFY_DONE(m_cluster->run(jobFor(found->remedy).value_or(JobRequest())));
         QVERIFY(QFile::exists(m_cluster->pathOn(u"db4"_s, u"n4/data"_s)));
         QVERIFY(!QFile::exists(m_cluster->pathOn(u"db4"_s, u"n4/tls"_s)));
         QCOMPARE(m_cluster->ready().size(), 5);

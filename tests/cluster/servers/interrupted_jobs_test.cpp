@@ -93,6 +93,13 @@ private Q_SLOTS:
     }
 
     // The laptop has no such bundle in this request, so the new server gets the build from another one.
+    void maintenance()
+    {
+        VERIFY_DONE(finish({.kind = JobKind::Maintain, .command = u"echo ran >>../runs"_s}));
+        QCOMPARE(contentOf(m_cluster.shell->homeOf(u"db1"_s) + u"/../runs"_s), "ran\nran\nran\n");
+        QCOMPARE(m_cluster.ready().size(), 3);
+    }
+
     void addition()
     {
         VERIFY_DONE(finish({.kind = JobKind::Add, .servers = {u"db4"_s}}));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What jobs on servers refuse, take back and keep apart. The servers are folders of this machine.
+#include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/supervisor.h"
 #include "nodecore/io/tls/pki_folder.h"
 #include "tests/cluster/servers/server_cluster.h"
@@ -172,6 +173,13 @@ private Q_SLOTS:
         ServerCluster::write(m_cluster->path(u"go"_s), {});
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Continue}));
         QCOMPARE(m_cluster->ready().size(), 4);
+
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db4"_s}}));
+        QTRY_COMPARE(openRoutesWithLogin(*m_cluster->shell, second, *ClusterRecord::read(second))
+                         .value_or(OpenRoutes())
+                         .urls,
+                     m_cluster->record().urls());
+        QCOMPARE(ClusterRecord::read(second)->nodes, m_cluster->record().nodes);
     }
 
     void aLaptopThatHasSleptOrWasOfflineOverwritesNothing()
@@ -204,7 +212,25 @@ private Q_SLOTS:
         QVERIFY(m_cluster->agentOf(u"n1"_s).act(u"n1"_s, NodeAct::Stop));
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Configure, .settings = {{u"history"_s, u"1"_s}}}),
                     u"Start n1 first"_s);
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Maintain, .servers = {u"db2"_s}, .command = u"true"_s}),
+                    u"Start n1 first"_s);
         QVERIFY(!m_cluster->record().unfinished);
+    }
+
+    // These servers are folders of this machine, so no test here may ask for a reboot.
+    void aFailedMaintenanceStartsTheNodesAndGoesNoFurther()
+    {
+        VERIFY_DONE(m_cluster->run(m_cluster->creation({u"db1"_s, u"db2"_s, u"db2"_s, u"db3"_s})));
+        const QString command =
+            u"cd ringmaster/shop; for pid in $(cat n?/node.pid); do ! [ -e /proc/$pid/fd/2 ] || exit 9; "
+            u"done; "
+            "basename $HOME >>~/../runs; [ ! -e n3 ] || [ -e ~/mended ] || { echo \"it's broken\"; exit 7; }"_s;
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Maintain, .command = command}),
+                    u"The command on db2 has ended with code 7.\n  it's broken"_s);
+        QCOMPARE(m_cluster->ready().size(), 4);
+        ServerCluster::write(m_cluster->shell->homeOf(u"db2"_s) + u"/mended"_s, {});
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Maintain, .command = command}));
+        QCOMPARE(contentOf(m_cluster->shell->homeOf(u"db1"_s) + u"/../runs"_s), "db1\ndb2\ndb2\ndb3\n");
     }
 
     void aServerThatWasRetiredWhileAwayIsClearedLater()

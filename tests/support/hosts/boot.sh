@@ -79,4 +79,7 @@ if [ $$ = 1 ]; then
     become_init
 fi
 connect
-exec unshare --pid --uts --ipc --cgroup --mount --kill-child "$0"
+# A reboot ends process 1 of a namespace with SIGHUP, and a power-off with SIGINT.
+until unshare --pid --uts --ipc --cgroup --mount --kill-child "$0"; do
+    [ $? = 129 ] || exit 0
+done

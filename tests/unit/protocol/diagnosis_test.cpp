@@ -368,7 +368,7 @@ private Q_SLOTS:
         shop.snapshot.refusers = {u"n3"_s, u"n2"_s};
         QCOMPARE(listOf(shop.ofNodes()), u"warning node_excluded:db1 none"_s);
         QCOMPARE(shop.ofNodes().findings.first().title,
-                 u"n2 and n3 answer, but refuse the certificate of n1"_s);
+                 u"n2 and n3 answer, but refuse the certificate of n1 on db1"_s);
         shop.report(1).certificateExpires = shop.snapshot.now.addDays(-1);
         QCOMPARE(shop.ofNodes().findings.first().code.text(), u"certificate_expired"_s);
     }
@@ -428,6 +428,34 @@ private Q_SLOTS:
         shop.snapshot.now = shop.snapshot.now.addSecs(10);
         QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db2 replace!; notice refilling:db3 wait"_s);
         QVERIFY(shop.ofNodes().findings.last().isPlanned);
+    }
+
+    void aMaintenanceExplainsOnlyItsServerAndNotForEver()
+    {
+        Shop shop;
+        shop.serverOf(1).isJobRunning = true;
+        shop.serverOf(1).maintainedServer = u"db2"_s;
+        shop.lose(2, State::Unknown, 600'000);
+        QCOMPARE(listOf(shop.ofNodes()), u"notice server_down:db2 wait"_s);
+        QCOMPARE(listOf(shop.ofManager()), u"notice server_down:db2 wait"_s);
+        shop.lose(2, State::Unknown, 3'600'000);
+        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db2 replace"_s);
+        shop.lose(2, State::Unknown, 600'000);
+        shop.lose(3, State::Unknown);
+        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db2,db3 replace!"_s);
+    }
+
+    void aChangedHostKeyIsNoDeadServer()
+    {
+        Shop shop;
+        shop.node(1).state = State::Unknown;
+        shop.node(1).hasNewHostKey = true;
+        QCOMPARE(listOf(shop.ofManager()), u"warning host_key_changed:db1 none"_s);
+        for (int number = 1; number <= 5; ++number) {
+            shop.lose(number, State::Unknown);
+            shop.node(number).hasNewHostKey = true;
+        }
+        QCOMPARE(listOf(shop.ofManager()), u"critical host_key_changed:db1,db2,db3,db4,db5 none"_s);
     }
 
     void aFindingKeepsItsStart()

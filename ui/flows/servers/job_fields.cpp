@@ -58,7 +58,7 @@ void keepChangedSettings(const NodeSettings& present, JobRequest& request)
 QString readServers(const QString& text, JobRequest& request)
 {
     request.servers = wordsInField(text);
-    if (request.servers.isEmpty())
+    if (request.servers.isEmpty() && request.kind != JobKind::Maintain)
         return JobFieldSpec::tr("Name a server as you would for ssh, such as db1 or op@10.0.0.5.");
     if (request.kind != JobKind::Replace || request.servers.size() == request.nodes.size())
         return {};
@@ -116,6 +116,12 @@ QString readJobField(JobField field, const QString& text, const NodeSettings& pr
         if (!text.isEmpty())
             request.settings.insert(faultSetting, u"true"_s);
         break;
+    case JobField::Command:
+        request.command = text;
+        break;
+    case JobField::Reboot:
+        request.reboots = !text.isEmpty();
+        break;
     case JobField::Force:
     case JobField::ForceRestart:
     case JobField::ForceDestroy:
@@ -139,6 +145,8 @@ JobFieldSpec specOfServers(const JobRequest& request)
 {
     using Spec = JobFieldSpec;
     constexpr const char* name = "jobServers";
+    if (request.kind == JobKind::Maintain)
+        return {name, Spec::Input::Line, Spec::tr("Servers"), Spec::tr("all, or some: db1 db2")};
     if (request.kind != JobKind::Replace)
         return {name, Spec::Input::Line, request.rebuilds ? Spec::tr("New servers") : Spec::tr("Servers"),
                 Spec::tr("as for ssh: db1 db2 op@db3")};
@@ -218,6 +226,10 @@ JobFieldSpec specOf(JobField field, const JobRequest& request)
         return {"jobFaults", Input::Flag, Spec::tr("Allow fault injection, for demos")};
     case JobField::Settings:
         return {"jobSettings", Input::Settings, Spec::tr("Settings of the nodes")};
+    case JobField::Command:
+        return {"jobRun", Input::Line, Spec::tr("Command"), Spec::tr("none, or: sudo apt-get -y upgrade")};
+    case JobField::Reboot:
+        return {"jobReboot", Input::Flag, Spec::tr("Reboot each server")};
     case JobField::Force:
         return {"jobForce", Input::Flag, Spec::tr("Force: also if keys are left with fewer replicas")};
     case JobField::ForceRestart:
@@ -257,6 +269,8 @@ JobFieldSet fieldsOf(const JobRequest& request)
         return {{}, {Bundle, ForceRestart}};
     case JobKind::GoBack:
         return {{ForceRestart}};
+    case JobKind::Maintain:
+        return {{Servers, Command, Reboot, ForceRestart}};
     case JobKind::Destroy:
         return {{ForceDestroy}};
     case JobKind::Schedule:
@@ -283,6 +297,8 @@ JobTexts textsOf(const JobRequest& request)
                    {JobField::Installed, request.installed},
                    {JobField::Authority, request.authority},
                    {JobField::SshConfig, request.sshConfig},
+                   {JobField::Command, request.command},
+                   {JobField::Reboot, request.reboots ? u"true"_s : QString()},
                    {JobField::Force, forced},
                    {JobField::ForceRestart, forced},
                    {JobField::ForceDestroy, forced}};

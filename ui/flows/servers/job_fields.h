@@ -24,6 +24,8 @@ enum class JobField {
     SshConfig,
     Faults,
     Settings,
+    Command,
+    Reboot,
     Force,
     ForceRestart,
     ForceDestroy,

@@ -116,6 +116,12 @@ JobWords wordsOfUpkeep(JobKind kind)
             JobWords::tr("Go back to the earlier program"),
             JobWords::tr("The upgraded nodes restart one at a time with the program that they ran before."),
             JobWords::tr("Go back")};
+    case JobKind::Maintain:
+        return {
+            JobWords::tr("Maintain the servers"),
+            JobWords::tr("One server at a time stops its nodes, runs your command and reboots. Clients are "
+                         "served throughout, and no alert is sent."),
+            JobWords::tr("Begin")};
     case JobKind::Renew:
         return {JobWords::tr("Renew the certificates"),
                 JobWords::tr("The same authority issues new ones, before the present ones expire."),
@@ -181,6 +187,8 @@ QStringList commandOfJob(const JobRequest& request)
         return {u"retire"_s, request.nodes.join(u',')};
     case JobKind::GoBack:
         return {u"upgrade"_s, u"--back"_s};
+    case JobKind::Maintain:
+        return QStringList{u"maintain"_s} + request.servers;
     case JobKind::NewAuthority:
         return {u"renew"_s, u"--new-authority"_s};
     case JobKind::BackUp:
@@ -243,9 +251,12 @@ QStringList jobArguments(const JobRequest& request, const QString& folder)
         words << u"--unset"_s << name;
     for (const QString& bundle : request.bundles)
         words << u"--bundle"_s << bundle;
+    if (request.reboots)
+        words << u"--reboot"_s;
     if (request.isForced)
         words << u"--force"_s;
     for (const auto& [option, value] : {std::pair{u"--server-folder"_s, request.serverFolder},
+                                        {u"--run"_s, request.command},
                                         {u"--installed"_s, request.installed},
                                         {u"--authority"_s, request.authority},
                                         {u"--ssh-config"_s, request.sshConfig},

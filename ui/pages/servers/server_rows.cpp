@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/servers/server_rows.h"
 
+#include "ui/session/cluster_source.h"
 #include "ui/session/words.h"
 #include "ui/widgets/nodes/node_list_model.h"
 
@@ -40,8 +41,10 @@ ServerCell serverCell(const NodeRow& node, const NodeOnServer& on, const ServerR
     }
     const QString name = visibleText(on.record->server);
     if (on.server != nullptr && !on.server->problem.isEmpty())
-        return {name, ServerRow::tr("does not answer over ssh"), Health::Bad,
-                visibleLines(on.server->problem)};
+        return {name,
+                on.server->hasNewHostKey ? ServerRow::tr("a host key has changed")
+                                         : ServerRow::tr("does not answer over ssh"),
+                Health::Bad, visibleLines(on.server->problem)};
     if (on.server != nullptr && !on.server->system.isEmpty())
         details.prepend(on.server->system);
     if (on.server != nullptr && !on.server->jumpHost.isEmpty())
@@ -60,8 +63,10 @@ ServerCell stateCell(const NodeRow& node, const NodeOnServer& on, qint64 uptime)
         cell.number = uptime;
     } else if (on.process == nullptr) {
         if (isDown && on.server != nullptr && !on.server->problem.isEmpty())
-            cell = {ServerRow::tr("Unknown"), ServerRow::tr("its server does not answer"), Health::Bad,
-                    cell.tip};
+            cell = {ServerRow::tr("Unknown"),
+                    on.server->hasNewHostKey ? ServerRow::tr("ssh does not log in")
+                                             : ServerRow::tr("its server does not answer"),
+                    Health::Bad, cell.tip};
     } else if (isDown && on.process->state == ProcessState::Missing && on.record != nullptr &&
                on.record->isRefilled) {
         cell = {ServerRow::tr("Not installed yet"), ServerRow::tr("its replacement is not finished"),

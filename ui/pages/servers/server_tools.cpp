@@ -85,6 +85,8 @@ void ServerTools::fillMenu(QMenu& menu)
                                 [this] { m_context.startAll(); });
     menu.addAction(tr("Restart all nodes, one at a time…"), this, [this] { m_context.restartAll(); });
     if (isOnServers) {
+        menu.addAction(addAct(tr("Reboot or maintain the servers…"), "maintainServers",
+                              [this] { m_context.askJob({.kind = JobKind::Maintain, .reboots = true}); }));
         menu.addAction(addJob(tr("Stop all nodes…"), "stopAllNodes", JobKind::Stop));
         menu.addAction(addJob(tr("Mend the servers…"), "mendServers", JobKind::Mend));
         m_goBack = addJob(tr("Go back to the earlier program…"), "goBackToEarlier", JobKind::GoBack);

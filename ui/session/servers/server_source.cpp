@@ -148,6 +148,8 @@ void ServerSource::checkHealth(const QList<Finding>& earlier, QObject* context,
         certificatesInFile(loginFilesIn(m_folder).certificate).value_or(QList<CertificateInfo>());
     const ManagerView view{.record = m_facts.record,
                            .servers = m_facts.servers,
+                           .leftovers =
+                               m_supervisor ? m_supervisor->leftovers() : QMap<QString, QStringList>(),
                            .holdsAuthority = m_facts.holdsAuthority,
                            .isAuthoritySaved = isAuthoritySaved(m_folder),
                            .loginExpires = login.value(0).expires};

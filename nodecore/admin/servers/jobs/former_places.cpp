@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/former_places.h"
 
-#include "nodecore/admin/servers/certificate_rules.h"
+#include "nodecore/admin/servers/leftovers.h"
 
 namespace ringmaster {
 
@@ -10,14 +10,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::seconds clearingTimeout{600};
-
-// The node may be back on that server, under whichever name of the server.
-bool isInUseAgain(const ManagedCluster& cluster, const NodeRecord& place)
-{
-    const QByteArray key = keyDigestOf(cluster.processOf(place).certificate);
-    return cluster.record.node(place.name)->server == place.server ||
-           (!key.isEmpty() && key != keyDigestOf(place.certificate));
-}
 
 Result<void> clearPlace(ManagedCluster& cluster, const NodeRecord& place, NodeData data)
 {
@@ -59,7 +51,7 @@ void addClearingOfFormerPlaces(ManagedCluster& cluster, QList<NodeRecord> places
             continue;
         }
         if (found.clusterId != cluster.record.id || !found.nodes.contains(place.name) ||
-            isInUseAgain(cluster, place))
+            isInUseAgain(cluster.record, found, place))
             continue;
         if (data == NodeData::Keep && cluster.processOf(place).hasData)
             job.addNote(u"The old data of %1 stays on %2, in %3/%1/data."_s.arg(place.name, place.server,

@@ -7,6 +7,7 @@
 #include "nodecore/admin/servers/jobs/install_steps.h"
 #include "nodecore/admin/servers/jobs/retire_steps.h"
 #include "nodecore/admin/servers/jobs/server_checks.h"
+#include "nodecore/protocol/health/finding.h"
 
 #include <QUuid>
 
@@ -161,12 +162,15 @@ Result<void> planRetirement(ManagedCluster& cluster)
     QList<NodeRecord> formerPlaces;
     for (const QString& named : std::as_const(cluster.job.request.nodes)) {
         const qsizetype before = nodes.size() + formerPlaces.size();
+        const auto isNamed = [&](const NodeRecord& place) {
+            return record.isOn(place, named) ||
+                   (place.isLeftBehind && placeOfLeftover(place.server, place.name) == named);
+        };
         for (const NodeRecord& node : record.nodes) {
-            if (node.name == named || record.isOn(node, named))
+            if (node.name == named || isNamed(node))
                 nodes.append(node.name);
         }
-        std::ranges::copy_if(record.formerPlaces, std::back_inserter(formerPlaces),
-                             [&](const NodeRecord& place) { return record.isOn(place, named); });
+        std::ranges::copy_if(record.formerPlaces, std::back_inserter(formerPlaces), isNamed);
         if (nodes.size() + formerPlaces.size() == before)
             return std::unexpected(record.noSuchNode(named));
     }

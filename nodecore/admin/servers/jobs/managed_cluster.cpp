@@ -252,9 +252,7 @@ Result<void> ManagedCluster::save()
 
 ServerAgent ManagedCluster::agent(const QString& server) const
 {
-    ClusterRecord places = record;
-    places.nodes = record.formerPlaces + record.nodes;
-    ServerAgent agent = ServerAgent::of(m_shell, places, server, job.stop);
+    ServerAgent agent = ServerAgent::of(m_shell, record, server, job.stop);
     agent.members = ServerAgent::membersOn(record, server);
     agent.lockOwner = m_lockOwner;
     return agent;

@@ -9,34 +9,34 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool staysDown(const NodeTurn::State& node)
-{
-    return node.process.state == ProcessState::Stopped || node.process.state == ProcessState::Killed;
-}
-
-// stopped: nodes that stay down. Any other node may be back when its turn comes.
-Result<void> checkQuorums(const Job& job, const ClusterSnapshot& members, const QStringList& restarting,
-                          const QStringList& stopped)
+ClusterSurvey surveyOf(const Job& job, const ClusterSnapshot& members)
 {
     // The surveyor must not outlive an interrupted survey: it would still call back.
     Surveyor surveyor(members.members);
-    ClusterSurvey survey = job.await<ClusterSurvey>([&](QObject*, auto done) { surveyor.survey(done); })
-                               .value_or(ClusterSurvey());
+    return job.await<ClusterSurvey>([&](QObject*, auto done) { surveyor.survey(done); })
+        .value_or(ClusterSurvey());
+}
+
+Result<void> checkQuorums(const Job& job, const ClusterSnapshot& members, const QList<QStringList>& absences,
+                          const QStringList& stopped)
+{
+    ClusterSurvey survey = surveyOf(job, members);
     for (const MemberSnapshot& member : members.members)
         survey.members[member.name].answers = survey.members[member.name].isWell =
             !stopped.contains(member.name);
     if (!survey.snapshot.connected)
         return {};
-    for (const QString& node : restarting) {
-        if (!survey.couldKeepQuorumsWithout(node))
+    for (const QStringList& nodes : absences) {
+        if (!survey.couldKeepQuorumsWithout(nodes))
             return failure(ErrorCode::Conflict,
-                           u"While %1 restarts, some keys have too few replicas for R=%2 or W=%3. Add a node "
-                           "first, or accept the pause with --force."_s.arg(node)
+                           u"While %1 %2, some keys have too few replicas for R=%3 or W=%4. Add a node "
+                           "first, or accept the pause with --force."_s
+                               .arg(nodes.join(u", "_s), nodes.size() == 1 ? u"restarts"_s : u"restart"_s)
                                .arg(members.readQuorum)
                                .arg(members.writeQuorum));
     }
-    const auto keeps = [&](const QString& node) { return survey.keepsQuorumsWithout(node); };
-    if (stopped.isEmpty() || std::ranges::all_of(restarting, keeps))
+    const auto keeps = [&](const QStringList& nodes) { return survey.keepsQuorumsWithout(nodes); };
+    if (stopped.isEmpty() || std::ranges::all_of(absences, keeps))
         return {};
     return failure(ErrorCode::Conflict,
                    u"Without %1, some keys would lose their quorum during a restart. Start %1 first, or "
@@ -44,33 +44,36 @@ Result<void> checkQuorums(const Job& job, const ClusterSnapshot& members, const 
 }
 
 // Fails with PreconditionFailed if the new process does not return.
-Result<void> restartInTurn(const Step& step, const ClusterSnapshot& members, const NodeTurn& turn)
+Result<void> followRestart(const Step& step, const QList<QUrl>& members, const RollingRestart& plan,
+                           const RestartRun::Process& process)
 {
-    RestartRun run(members.members, RollingRestart({turn.name}));
-    run.setProcess({.replace = [&turn] { return turn.store().and_then(turn.restart); }, .check = turn.check});
-    const auto ended = step.job().await<bool>([&](QObject* context, auto done) {
-        QObject::connect(&run, &RestartRun::changed, context, [&run, &step, done] {
-            step.report(run.state().status());
-            if (run.state().isOver())
-                done(true);
+    return membersAt(step.job(), members).and_then([&](const ClusterSnapshot& snapshot) -> Result<void> {
+        RestartRun run(snapshot.members, plan);
+        run.setProcess(process);
+        const auto ended = step.job().await<bool>([&](QObject* context, auto done) {
+            QObject::connect(&run, &RestartRun::changed, context, [&run, &step, done] {
+                step.report(run.state().status());
+                if (run.state().isOver())
+                    done(true);
+            });
+            run.start();
         });
-        run.start();
+        return ended ? run.outcome() : jobInterrupted();
     });
-    return ended ? run.outcome() : jobInterrupted();
 }
 
 Result<void> takeTurn(const Step& step, const QList<QUrl>& members, const NodeTurn& turn)
 {
     return turn.look().and_then([&](const NodeTurn::State& now) {
-        if (staysDown(now))
+        if (staysDown(now.process))
             return turn.store();
         if (now.isApplied)
             return turn.store().and_then([&] { return awaitNode(step, turn.name, turn.url, turn.check); });
         if (!now.process.isAlive() || step.job().request.isForced)
             return restartAtOnce(step, turn);
-        return membersAt(step.job(), members).and_then([&](const ClusterSnapshot& snapshot) {
-            return restartInTurn(step, snapshot, turn);
-        });
+        return followRestart(
+            step, members, RollingRestart({turn.name}),
+            {.replace = [&turn] { return turn.store().and_then(turn.restart); }, .check = turn.check});
     });
 }
 
@@ -88,29 +91,68 @@ Result<void> takeSettingsBack(const Step& step, const Rollout& back, const QStri
 
 } // namespace
 
+bool staysDown(const ProcessStatus& process)
+{
+    return process.state == ProcessState::Stopped || process.state == ProcessState::Killed;
+}
+
 bool needsRolling(const Rollout& rollout)
 {
     return std::ranges::any_of(rollout.turns, [](const NodeTurn& turn) {
-        return !turn.planned.isStored || !(staysDown(turn.planned) || turn.planned.isApplied);
+        return !turn.planned.isStored || !(staysDown(turn.planned.process) || turn.planned.isApplied);
     });
 }
 
 Result<void> checkRolling(const Job& job, const Rollout& rollout)
 {
-    QStringList restarting;
+    QList<QStringList> restarting;
     QStringList stopped;
     for (const NodeTurn& turn : rollout.turns) {
         if (turn.planned.process.state == ProcessState::Paused)
             return failure(ErrorCode::Conflict, u"%1 is paused. Resume it first."_s.arg(turn.name));
         if (turn.planned.process.isAlive() && !turn.planned.isApplied)
-            restarting.append(turn.name);
-        if (staysDown(turn.planned))
+            restarting.append(QStringList{turn.name});
+        if (staysDown(turn.planned.process))
             stopped.append(turn.name);
     }
-    if (job.request.isForced || restarting.isEmpty())
+    return checkAbsences(job, rollout.members, restarting, stopped);
+}
+
+Result<void> checkAbsences(const Job& job, const QList<QUrl>& members, const QList<QStringList>& absences,
+                           const QStringList& stopped)
+{
+    if (job.request.isForced || absences.isEmpty())
         return {};
-    return membersAt(job, rollout.members).and_then([&](const ClusterSnapshot& members) {
-        return checkQuorums(job, members, restarting, stopped);
+    return membersAt(job, members).and_then([&](const ClusterSnapshot& snapshot) {
+        return checkQuorums(job, snapshot, absences, stopped);
+    });
+}
+
+Result<void> awaitQuorumsWithout(const Step& step, const QList<QUrl>& members, const QStringList& nodes)
+{
+    if (step.job().request.isForced)
+        return {};
+    return membersAt(step.job(), members).and_then([&](const ClusterSnapshot& snapshot) -> Result<void> {
+        const QDeadlineTimer giveUp(RollingRestart::checkTimeout);
+        do {
+            const QString why = surveyOf(step.job(), snapshot).whyNeeded(nodes);
+            if (why.isEmpty() && !step.job().stop.stop_requested())
+                return {};
+            if (giveUp.hasExpired())
+                return failure(ErrorCode::Unavailable,
+                               u"%1 must not stop. %2"_s.arg(nodes.join(u", "_s), why));
+            step.report(why);
+        } while (step.pause());
+        return jobInterrupted();
+    });
+}
+
+Result<void> awaitReturn(const Step& step, const QList<QUrl>& members, const QString& node, const QUrl& url,
+                         const ProcessCheck& check)
+{
+    // The node may be the only member that can name the others.
+    return awaitNode(step, node, url, check).and_then([&] {
+        return followRestart(step, members, RollingRestart::returnOf(node), {.replace = {}, .check = check});
     });
 }
 
@@ -120,9 +162,9 @@ void addRestarts(Job& job, Rollout rollout, const RestartRecovery& recover)
     std::ranges::stable_partition(
         rollout.turns, [](const NodeTurn& turn) { return turn.planned.process.state == ProcessState::Died; });
     for (const NodeTurn& turn : std::as_const(rollout.turns)) {
-        const QString text = staysDown(turn.planned)  ? u"Stay down, and start later with %1"_s
-                             : turn.planned.isApplied ? u"Serve with %1"_s
-                                                      : u"Restart with %1"_s;
+        const QString text = staysDown(turn.planned.process) ? u"Stay down, and start later with %1"_s
+                             : turn.planned.isApplied        ? u"Serve with %1"_s
+                                                             : u"Restart with %1"_s;
         const auto work = [members = rollout.members, turn, recover](const Step& step) {
             return takeTurn(step, members, turn).transform_error([&](const Error& error) {
                 return error.code == ErrorCode::PreconditionFailed ? recover(step, turn.name, error.message)

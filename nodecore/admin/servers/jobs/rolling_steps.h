@@ -31,10 +31,22 @@ struct Rollout {
     QList<NodeTurn> turns;
 };
 
+bool staysDown(const ProcessStatus& process);
 // Returns false if every node is as it is to be.
 bool needsRolling(const Rollout& rollout);
 // Fails if a node is paused, or if keys would lose their quorums during a restart and the job is not forced.
 [[nodiscard]] Result<void> checkRolling(const Job& job, const Rollout& rollout);
+// The same check of the quorums. absences: each lists nodes that are down together. stopped: nodes that stay
+// down. Any other node may be back by then.
+[[nodiscard]] Result<void> checkAbsences(const Job& job, const QList<QUrl>& members,
+                                         const QList<QStringList>& absences, const QStringList& stopped);
+
+// The two halves of a restart, for a job that works in between. The first waits until the cluster can do
+// without the nodes, unless the job is forced. The second waits until the node serves and has its hints.
+[[nodiscard]] Result<void> awaitQuorumsWithout(const Step& step, const QList<QUrl>& members,
+                                               const QStringList& nodes);
+[[nodiscard]] Result<void> awaitReturn(const Step& step, const QList<QUrl>& members, const QString& node,
+                                       const QUrl& url, const ProcessCheck& check);
 
 // Called with the problem if a node does not return. Returns the job's error.
 using RestartRecovery = std::function<Error(const Step& step, const QString& node, const QString& why)>;

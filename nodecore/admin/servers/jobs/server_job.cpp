@@ -6,6 +6,7 @@
 #include "nodecore/admin/servers/jobs/backup_jobs.h"
 #include "nodecore/admin/servers/jobs/certificate_jobs.h"
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
+#include "nodecore/admin/servers/jobs/maintenance_job.h"
 #include "nodecore/admin/servers/jobs/mend_job.h"
 #include "nodecore/admin/servers/jobs/placement.h"
 #include "nodecore/admin/servers/jobs/power_jobs.h"
@@ -75,6 +76,8 @@ Result<void> planServerJob(ManagedCluster& cluster, ServerShell& shell)
         return planUpgrade(cluster);
     case GoBack:
         return planGoingBack(cluster);
+    case Maintain:
+        return planMaintenance(cluster);
     case Renew:
         return planRenewal(cluster);
     case NewAuthority:
@@ -103,7 +106,7 @@ Result<void> planWithDueCertificates(ManagedCluster& cluster, ServerShell& shell
             kind)) // these see to it themselves
         return planServerJob(cluster, shell);
     // A rolling job writes the nodes into the record as they were when it was planned.
-    if (QList{Configure, Upgrade, GoBack}.contains(kind))
+    if (QList{Configure, Upgrade, GoBack, Maintain}.contains(kind))
         return checkCertificatesValid(cluster)
             .and_then([&] { return planServerJob(cluster, shell); })
             .transform([&] { addDueCertificates(cluster); });

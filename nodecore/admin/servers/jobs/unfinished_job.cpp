@@ -56,6 +56,8 @@ bool supersedes(const JobRequest& request, const JobRequest& unfinished, const C
     using enum JobKind;
     if (unfinished.kind == Upgrade)
         return request.kind == GoBack || request.kind == Upgrade;
+    if (unfinished.kind == Maintain)
+        return request.kind == Maintain && unfinished.progress.server.isEmpty();
     if (unfinished.kind == Renew)
         return request.kind == NewAuthority;
     return QList{Add, Replace, Retire}.contains(unfinished.kind) &&
@@ -82,6 +84,9 @@ Result<void> settleRequest(ManagedCluster& cluster)
             u"%1 was never complete. Continue its creation, or destroy it."_s.arg(cluster.record.name));
     JobRequest same = request;
     same.isForced = unfinished->isForced;
+    same.progress = unfinished->progress;
+    if (same == *unfinished)
+        request.progress = same.progress;
     if (same == *unfinished || !isKeptInRecord(request.kind))
         return {};
     if (supersedes(request, *unfinished, cluster.record)) {

@@ -132,6 +132,7 @@ leave_server() {
     end_timer
     made=$(marked made)
     rm -rf builds backup
+    rm -f maintenance maintenance.log
     rm -f cluster.json cluster.json.new cluster.sums cluster.sums.new cluster.revision made job.lock cluster.id
     cd / || exit
     while [ -n "$made" ] && rmdir "$folder" 2>/dev/null && [ "$folder" != "$made" ]; do folder=$(dirname "$folder"); done

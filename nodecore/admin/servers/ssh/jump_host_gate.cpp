@@ -32,6 +32,8 @@ Result<void> JumpHostGate::enter(const QString& server, const std::stop_token& s
 {
     std::unique_lock lock(m_mutex);
     while (!stop.stop_requested()) {
+        if (!m_refusing.hasExpired() && m_refusal.code == ErrorCode::Foreign) // its changed host key
+            return std::unexpected(m_refusal);
         if (!m_refusing.hasExpired())
             return failure(m_refusal.code, u"%1 was not tried. %2"_s.arg(server, m_refusal.message));
         if (m_logins < loginsThroughOneProxy && (isOpen() || !m_trial)) {

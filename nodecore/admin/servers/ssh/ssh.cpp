@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/ssh/ssh.h"
 
+#include "nodecore/admin/servers/ssh/shell_words.h"
+
 #include <QRegularExpression>
 
 #include <condition_variable>
@@ -24,13 +26,35 @@ Result<void> checkServer(const QString& server)
 
 namespace {
 
-// ssh itself prints the command that removes the old key, with the right file and name.
+// Debian's ssh prints the command that removes the old key. Any ssh names the file, and the key's host.
 QString removalOfOldKey(const QString& errors, const QString& server)
 {
-    static const QRegularExpression pattern(u"^\\s*(ssh-keygen -f .* -R .*)$"_s,
-                                            QRegularExpression::MultilineOption);
-    const QString command = pattern.match(errors).captured(1).trimmed();
-    return command.isEmpty() ? u"ssh-keygen -R %1"_s.arg(server) : command;
+    const auto said = [&errors](const QString& pattern) {
+        return QRegularExpression(pattern, QRegularExpression::MultilineOption)
+            .match(errors)
+            .captured(1)
+            .trimmed();
+    };
+    if (QString command = said(u"^\\s*(ssh-keygen -f .* -R .*)$"_s); !command.isEmpty())
+        return command;
+    const QString file = said(u"^Offending \\S+ key in (.*):\\d+"_s);
+    const QString host = said(u"ost key for (\\S+) has changed"_s);
+    return shellCommand(QStringList{u"ssh-keygen"_s} +
+                        (file.isEmpty() ? QStringList() : QStringList{u"-f"_s, file}) +
+                        QStringList{u"-R"_s, host.isEmpty() ? server : host});
+}
+
+Error changedHostKey(const QString& server, const QString& errors)
+{
+    static const QRegularExpression pattern(u"remote host is\\s+(SHA256:[A-Za-z0-9+/]+)"_s);
+    const QString fingerprint = pattern.match(errors).captured(1);
+    return {
+        ErrorCode::Foreign,
+        u"The host key of %1 has changed, so ssh did not log in. Either the server was installed anew, or "
+        "somebody intercepts the connection. Ask its administrator, or its console, whether %2 is right. "
+        "Only then remove the old key (%3), and accept the new one with \"ssh %1\"."_s.arg(
+            server, fingerprint.isEmpty() ? u"the new key"_s : u"the fingerprint "_s + fingerprint,
+            removalOfOldKey(errors, server))};
 }
 
 struct KnownProblem {
@@ -76,12 +100,7 @@ const QList<KnownProblem>& knownProblems()
 Error sshProblem(const QString& server, const QString& errors)
 {
     if (errors.contains("HOST IDENTIFICATION HAS CHANGED"_L1))
-        return {ErrorCode::Foreign,
-                u"The host key of %1 has changed, so ssh did not log in. Either the "
-                u"server was installed anew, or "
-                "somebody intercepts the connection. Ask its administrator. If the new "
-                "key is right, remove the old "
-                "one with: %2\nThen try again."_s.arg(server, removalOfOldKey(errors, server))};
+        return changedHostKey(server, errors);
     // The ssh of a jump host has failed first. ssh knows no address for a connection through it.
     if (errors.contains("closed by UNKNOWN port"_L1) && !errors.contains("open failed"_L1)) {
         for (const QString& line : errors.split(u'\n')) {

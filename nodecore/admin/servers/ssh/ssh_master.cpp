@@ -268,7 +268,13 @@ Result<void> SshMaster::awaitLogin(AskpassPipes& pipes, SshAnswers& answers, Ssh
         const SshLog logged = log();
         observe(logged);
         notices.show(logged);
-        if (hasEnded || (reportsChangedHostKey(logged.messages) && !logged.endsInBanner()))
+        if (reportsChangedHostKey(logged.messages) && (hasEnded || !logged.endsInBanner())) {
+            const bool isOfJumpHost = route.jumpHosts() == 1 && !route.jumpHost.isEmpty() &&
+                                      !route.hasOldSsh && !logged.hasReachedServer;
+            std::ignore = pauseUnlessStopped(100ms, stop); // ssh is still writing the rest
+            return std::unexpected(sshProblem(isOfJumpHost ? route.jumpHost : m_server, log().messages));
+        }
+        if (hasEnded)
             return std::unexpected(sshProblem(m_server, logged.messages));
         if (isLoggedIn)
             return {};

@@ -117,8 +117,8 @@ private Q_SLOTS:
     {
         ClusterSurvey survey = wellCluster(threeNodes + QStringList{u"n4"_s, u"n5"_s, u"n6"_s});
         survey.members[u"n4"_s] = {};
-        QVERIFY(survey.keepsQuorumsWithout(u"n1"_s));  // shares no key with n4
-        QVERIFY(!survey.keepsQuorumsWithout(u"n2"_s)); // although fallbacks would take the writes
+        QVERIFY(survey.keepsQuorumsWithout({u"n1"_s}));  // shares no key with n4
+        QVERIFY(!survey.keepsQuorumsWithout({u"n2"_s})); // although fallbacks would take the writes
     }
 
     void whatWaitingCannotChangeStopsTheRunAtOnce_data()

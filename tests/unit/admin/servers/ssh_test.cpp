@@ -47,6 +47,9 @@ void SshTest::explainsWhatSshSays_data()
         << u"@    WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED!     @\n  remove with:\n"
            "  ssh-keygen -f \"/h/known_hosts\" -R \"stage-1\"\nHost key verification failed."_s
         << u"ssh-keygen -f \"/h/known_hosts\" -R \"stage-1\""_s;
+    QTest::newRow("changed key, not on Debian")
+        << u"HOST IDENTIFICATION HAS CHANGED!\nOffending ED25519 key in /h/known:3\r\nHost key for 10.0.0.1 has changed and"_s
+        << u"ssh-keygen -f /h/known -R 10.0.0.1"_s;
     QTest::newRow("unknown key") << u"Host key verification failed.\r\n"_s << u"run \"ssh stage-1\" once"_s;
     QTest::newRow("refused login") << u"me@stage-1: Permission denied (publickey)."_s
                                    << u"ssh-copy-id stage-1"_s;
