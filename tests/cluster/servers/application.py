@@ -11,6 +11,7 @@ import random
 import ssl
 import sys
 import threading
+import time
 from urllib.parse import urlsplit
 
 PAUSE_SECONDS = 0.02
@@ -29,12 +30,12 @@ class Client:
     def connect(self, url):
         return http.client.HTTPSConnection(urlsplit(url).netloc, context=self.context, timeout=TIMEOUT_SECONDS)
 
-    def request(self, method, key, body=None):
+    def request(self, method, key, body=None, query="sloppy=false"):
         failures = []
         for _ in list(self.urls):
             try:
                 self.connection = self.connection or self.connect(self.urls[0])
-                self.connection.request(method, f"/api/v1/kv/{key}?sloppy=false", body, self.headers)
+                self.connection.request(method, f"/api/v1/kv/{key}?{query}", body, self.headers)
                 answer = self.connection.getresponse()
                 content = answer.read()
                 if answer.status in (200, 404):
@@ -57,6 +58,8 @@ class Application:
         self.client = None
         self.acknowledged = []
         self.errors = []
+        self.pause = PAUSE_SECONDS
+        self.failing_since = None
 
     def use(self, *settings):
         """The arguments are those of Client. The first call starts the load."""
@@ -68,6 +71,18 @@ class Application:
 
     def writes(self):
         return len(self.acknowledged)
+
+    def pace(self, seconds):
+        self.pause = seconds
+
+    def failing_seconds(self):
+        """For how long no round of a write and a read has succeeded."""
+        since = self.failing_since
+        return time.monotonic() - since if since else 0
+
+    def write_now(self):
+        """A write with the default options, through a new connection."""
+        Client(*self.settings).request("PUT", f"now-{random.random()}", "written", query="")
 
     def take_errors(self):
         errors, self.errors = self.errors, []
@@ -91,16 +106,18 @@ class Application:
 
     def _load(self):
         number = 0
-        while not threading.Event().wait(PAUSE_SECONDS):
+        while not threading.Event().wait(self.pause):
             number += 1
-            key, client = f"key-{number}", self.client
+            key, client, began = f"key-{number}", self.client, time.monotonic()
             try:
                 client.request("PUT", key, f"value of {key}")
                 self.acknowledged.append(key)
                 earlier = self.acknowledged[number * 7919 % 100003 % len(self.acknowledged)]
                 if not client.holds(earlier):
                     self.errors.append(f"{earlier} was acknowledged, but a read lacks it")
+                self.failing_since = None
             except ConnectionError as error:
+                self.failing_since = self.failing_since or began
                 self.errors.append(str(error))
 
 

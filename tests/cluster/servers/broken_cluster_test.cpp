@@ -218,6 +218,29 @@ private Q_SLOTS:
         verifyServing(3);
     }
 
+    void lostFilesCostNoStoreAndNoRestart()
+    {
+        create(u"db1,db2,db3"_s);
+        const qint64 pid = m_cluster->processOf(u"n1"_s).pid;
+        QVERIFY(m_cluster->agentOf(u"n2"_s).act(u"n2"_s, NodeAct::Stop));
+        const QString lostCertificate = m_cluster->record().node(u"n2"_s)->certificate;
+        for (const char* file : {"n2/down", "n2/tls/node.key", "n2/cluster.name", "cluster.id"})
+            QVERIFY(QFile::remove(m_cluster->pathOn(u"db2"_s, QString::fromLatin1(file))));
+        QVERIFY(QDir(m_cluster->pathOn(u"db2"_s, u"builds"_s)).removeRecursively());
+        QVERIFY(QFile::remove(m_cluster->pathOn(u"db1"_s, u"n1/tls/node.key"_s)));
+        ServerCluster::write(m_cluster->pathOn(u"db1"_s, u"n1/options"_s), u"set --"_s);
+        lose(u"db3"_s);
+        VERIFY_SAYS(replace(u"db2"_s, u"db2"_s), u"n2 still has its store"_s);
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Rejoin, .nodes = {u"n2"_s}}), u"cluster mend db2"_s);
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Mend, .nodes = {u"db3"_s}}), u"db3 does not answer"_s);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Mend}));
+        VERIFY_SAYS(notes(), u"On db1, n1/options is altered, and n1/tls/node.key is missing."_s);
+        QCOMPARE(m_cluster->processOf(u"n1"_s).pid, pid);
+        QCOMPARE(stateOfCertificate(lostCertificate, m_cluster->record(), QDateTime::currentDateTimeUtc()),
+                 CertificateState::Foreign);
+        verifyServing(2);
+    }
+
     void aClusterIsMendedBesideAJobThatCannotEnd()
     {
         create(u"db1,db2,db3"_s);
@@ -228,6 +251,8 @@ private Q_SLOTS:
         lose(u"db2"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Continue}), u"db2 does not answer"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Renew}));
+        QVERIFY(QFile::remove(m_cluster->pathOn(u"db1"_s, u"n1/run"_s)));
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Mend, .nodes = {u"db1"_s}}));
         VERIFY_DONE(replace(u"db2"_s, u"db4"_s));
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Continue}));
         QCOMPARE(m_cluster->processOf(u"n3"_s).version, u"2.0.0"_s);

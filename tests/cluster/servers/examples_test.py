@@ -17,6 +17,7 @@ STEPS = [
     ("cluster list", "on db1, db2, db3"),
     ("cluster join", "n4: Join the ring"),
     ("cluster upgrade", "All nodes have the build"),
+    ("cluster mend", "n2: Check its files"),
     ("cluster maintain", "db2: Stop n2, run the command"),
     ("cluster renew", "n4: Load the new certificate"),
     ("cluster schedule", "03:00, and keep 14"),

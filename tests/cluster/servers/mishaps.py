@@ -3,11 +3,14 @@
 
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
 import time
+from collections import Counter
 from datetime import datetime, timezone
+from typing import NamedTuple
 
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature
@@ -18,6 +21,13 @@ from on_servers import CACHE, COMMAND_SECONDS, PROGRAMS
 SERVERS = ["db1", "db2", "db3", "db4"]
 FOLDER = "ringmaster/shop"
 SYSTEMCTL = "XDG_RUNTIME_DIR=/run/user/$(id -u) systemctl --user"
+STORE = ["ringmaster.db", "ringmaster.db-wal", "ringmaster.db-sheets"]
+# Nothing depends on these, or they are data, which no job makes anew.
+DISPENSABLE = r"/(made|cluster\.sums|sum|node\.log|node\.pid|process|data/.*|backups(/.*)?|backup/(result|words|verified|keep))$"
+# A link and a program that runs cannot be truncated, so an empty file takes their place.
+EMPTY = """if [ ! -L "$path" ] && [ -d "$path" ]; then find "$path" -mindepth 1 -delete
+    elif [ -L "$path" ] || ! truncate -s 0 "$path"; then rm "$path"; install -m 700 /dev/null "$path"; fi"""
+HARMS = {"delete": 'rm -r "$path"', "empty": EMPTY, "lock": 'chmod 0 "$path"'}
 
 
 def signed_again(certificate, key_file, end):
@@ -31,6 +41,34 @@ def signed_again(certificate, key_file, end):
     new = x509.CertificateBuilder(old.issuer, old.subject, old.public_key(), old.serial_number, old.not_valid_before,
                                   datetime.fromtimestamp(end, timezone.utc), list(old.extensions))
     return new.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM).decode()
+
+
+class FileMishap(NamedTuple):
+    harm: str  # delete, empty or lock
+    path: str  # a pattern below the account's home. NODE stands for the node's name
+    then: str  # nothing, restart or reboot
+
+    def __str__(self):
+        return f"{self.harm} {self.path} then {self.then}"
+
+    def spares_store(self):
+        return self.harm == "lock" or not any(f"{FOLDER}/NODE/data/{file}/".startswith(self.path + "/") for file in STORE)
+
+    def must_be_undone(self):
+        return self.harm == "lock" and not self.path.endswith("cluster.sums") or not re.search(DISPENSABLE, self.path)
+
+
+class PortMishap(NamedTuple):
+    protocol: str
+    port: int
+    where: str  # "one server" or "all servers"
+
+    def is_for_peers(self):
+        """The nodes may do without such a port, as long as one of each two can dial the other."""
+        return 7101 <= self.port < 7200
+
+    def __str__(self):
+        return f"close {self.protocol} {self.port} on {self.where}"
 
 
 class Shop:
@@ -71,7 +109,7 @@ class Shop:
 
     def create(self, nodes_per_server):
         self.ringctl("cluster", "start", "--on", ",".join(SERVERS), "--name", "shop", "--per-server", str(nodes_per_server),
-                     "--set", "strict=lock/", "--yes")
+                     "--set", "strict=lock/", "--set", "redis=6379", "--yes")
         self.write("old/")
         self.ringctl("cluster", "schedule", "--when", "03:00", "--on", self.chance.choice(SERVERS), "--yes")
         self.ringctl("cluster", "schedule", "--now", "--yes")
@@ -86,6 +124,70 @@ class Shop:
         """The servers that are on, and hold the cluster."""
         started = [name for name in self.hosts.hosts if name != "bastion" and name not in self.spares]
         return [name for name in started if self.as_op(name, f"[ ! -f {FOLDER}/cluster.json ] || echo yes")]
+
+    # The mishaps that are generated from what a server has.
+
+    def layout(self, server, node):
+        """Every mishap, in a random order in which the hundreds of files of the programs do not crowd the others out."""
+        groups = {}
+        for line in self.as_op(server, r"find ringmaster .config -printf '%y %p\n' | LC_ALL=C sort").splitlines():
+            kind, path = line.split(" ", 1)
+            path = re.sub(r"store\.id2?$|\b[0-9a-f]{8}\b", lambda found: "store.id*" if "." in found[0] else "????????", path)
+            path = re.sub(r"builds/[^/]+", "builds/*", re.sub(rf"\b{node}\b", "NODE", path))
+            if re.search(r"\bn\d+\b|-until-|set-aside", path):
+                continue  # of another node, or of an earlier one
+            crowd = re.match(r".*/(builds/\*/(lib|gconv|locale|licences)|backups/data)/", path)
+            groups.setdefault(crowd[0] if crowd else path, []).extend(
+                FileMishap(harm, path, then) for harm in HARMS for then in ("nothing", "restart", "reboot")
+                if (harm, kind) != ("lock", "l"))
+        for protocol, state in (("tcp", "0A"), ("udp", "07")):
+            table = self.hosts.shell(server, f"cat /proc/net/{protocol}")
+            for port in sorted({int(port, 16) for port in re.findall(rf":(\w{{4}}) 0+:0000 {state} ", table)}):
+                groups[protocol, port] = [PortMishap(protocol, port, where) for where in ("one server", "all servers")]
+        mishaps = [(key, mishap) for key, group in groups.items() for mishap in group]
+        self.chance.shuffle(mishaps)
+        turns = Counter()
+        ranks = {}
+        for key, mishap in mishaps:
+            ranks[mishap] = turns[key]
+            turns[key] += 1
+        return sorted(ranks, key=ranks.get)
+
+    def on_path(self, server, node, mishap, script):
+        """Runs the script with $path, unless the path does not exist."""
+        return self.as_op(server, f'for path in $1; do if [ -e "$path" ] || [ -L "$path" ]; then {script}; fi; done',
+                          mishap.path.replace("NODE", node))
+
+    def harm(self, server, node, mishap):
+        """Returns false if an earlier mishap has taken the path away for good."""
+        if not self.on_path(server, node, mishap, HARMS[mishap.harm] + "; echo done"):
+            return False
+        if mishap.then == "restart":
+            self.restart(server, node)
+        elif mishap.then == "reboot":
+            self.hosts.reboot(server)
+        return True
+
+    def restart(self, server, node):
+        self.as_op(server, f"{SYSTEMCTL} restart 'ringmaster-*-{node}.service' || true")
+
+    def stores(self, server, node):
+        """Tells the node's database from any other, and names what was set aside."""
+        return self.as_op(server, f"""stat -c %i {FOLDER}/{node}/data/ringmaster.db
+            find {FOLDER} -name '*-until-*' -o -name 'set-aside*'""")
+
+    def close(self, servers, mishap):
+        """The hosts' firewall does not see the application, whose packets begin at the switch."""
+        rules = "add table ip closed; add chain ip closed out { type filter hook output priority 0; }"
+        for server in servers:
+            self.hosts.block(mishap.protocol, mishap.port, to=server)
+            address = self.hosts.hosts[server].address
+            rules += f"; add rule ip closed out ip daddr {address} {mishap.protocol} dport {mishap.port} drop"
+        subprocess.run(self.hosts.on_network("nft", rules), check=True)
+
+    def open_ports(self):
+        self.hosts.unblock()
+        subprocess.run(self.hosts.on_network("nft", "delete table ip closed"), check=True)
 
     # The mishaps, in the order in which they can happen to one server.
 

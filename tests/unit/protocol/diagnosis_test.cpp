@@ -153,6 +153,35 @@ private Q_SLOTS:
         }
     }
 
+    void filesAreMendedBeforeAStoreIsSetAside()
+    {
+        for (const State state : {State::Ended, State::Damaged}) {
+            Shop shop;
+            shop.lose(2, state);
+            shop.lose(3, State::Missing);
+            shop.node(2).flaws = u"On db2, n2/run is empty."_s;
+            QCOMPARE(listOf(shop.ofManager()),
+                     u"warning server_incomplete:db2 mend; warning server_wiped:db3 reinstall"_s);
+            QVERIFY(shop.ofManager().findings.first().remedy.advice.startsWith(shop.node(2).flaws));
+        }
+    }
+
+    void aMendingWaitsForWhatItNeeds()
+    {
+        Shop shop;
+        shop.node(2).flaws = u"On db2, n2/tls/node.key is missing."_s;
+        shop.manager.holdsAuthority = false;
+        QCOMPARE(listOf(shop.ofManager()),
+                 u"warning server_incomplete:db2 mend; notice authority_missing: none"_s);
+        shop.node(2).needsNewKey = true;
+        QCOMPARE(listOf(shop.ofManager()),
+                 u"warning authority_missing: new_authority; warning server_incomplete:db2 mend"_s);
+        shop.manager.holdsAuthority = true;
+        shop.node(2).needsOnlyRestart = true;
+        shop.lose(3, State::Ended);
+        QCOMPARE(listOf(shop.ofManager()), u"warning node_down:db3 start_nodes"_s);
+    }
+
     void aServerThatServesIsNotReplacedBecauseSshFails()
     {
         Shop shop;
