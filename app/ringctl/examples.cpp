@@ -88,6 +88,7 @@ ringctl cluster configure --set history=16 --change-log 64M
 ringctl cluster finalize
 ringctl cluster upgrade --dir shop
 ringctl redis databases
+ringctl cluster mend db2 --dir shop
 ringctl cluster maintain db2 --run 'df -h' --dir shop
 ringctl cluster renew --dir shop
 ringctl cluster continue --dir shop

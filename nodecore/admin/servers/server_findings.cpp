@@ -106,6 +106,8 @@ void takeBackups(ServerStatus& status, const ToldFacts& told)
     status.lastBackup = backupResultOf(told, u"backup"_s);
     status.lastCopy = backupResultOf(told, u"backup.copied"_s);
     status.keptBackups = told.line(u"backup.kept"_s).toInt();
+    if (!told.has(u"backup.verified"_s)) // the backups are gone
+        return;
     // An earlier release has kept only the last result.
     if (status.lastBackup && status.lastBackup->isVerified)
         status.lastGoodBackup = status.lastBackup->ended;

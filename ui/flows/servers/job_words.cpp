@@ -182,7 +182,8 @@ QStringList commandOfJob(const JobRequest& request)
     case JobKind::Replace:
         return QStringList{u"replace"_s, request.nodes.join(u',')} + placementArguments(request);
     case JobKind::Mend:
-        return QStringList{u"mend"_s} + request.nodes;
+        return request.nodes.isEmpty() ? QStringList{u"mend"_s}
+                                       : QStringList{u"mend"_s, request.nodes.join(u',')};
     case JobKind::Retire:
         return {u"retire"_s, request.nodes.join(u',')};
     case JobKind::GoBack:

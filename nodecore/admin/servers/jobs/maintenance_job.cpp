@@ -260,6 +260,8 @@ Result<void> checkMaintenance(const ManagedCluster& cluster, const QStringList& 
             continue;
         if (const QString why = cluster.whyUnchangeable(node); !why.isEmpty())
             problems.append(why + u" This job needs all servers."_s);
+        else if (servers.contains(node.server)) // the node may be unable to start again
+            problems.append(cluster.found.value(node.server).problemOfFiles(node.name));
         if (!process.isAlive())
             stopped.append(node.name);
     }

@@ -182,13 +182,15 @@ reclaim() {
     [ -z "$holder" ] || [ "$holder" = "$cluster" ] || die "$folder holds another cluster."
     mkdir -p "$folder" && cd "$folder" || exit
     unlock "$units"
-    for path in . "$units" "$units"/*.target.wants; do [ -w "$path" ] && [ -r "$path" ] && [ -x "$path" ] || chmod u+rwx "$path" 2>/dev/null; done
+    for path in . "$units" "$units"/*.target.wants; do chmod u+rwx "$path" 2>/dev/null; done
     # shellcheck disable=SC2086 # splits the names
     for path in cluster.json builds backup backups $members "$units/$unit"[-.]*; do
         chmod -R u+rwX "$path"
         [ "$(id -u)" != 0 ] || chown -hR 0 "$path"
     done 2>/dev/null
-    for name in ringnode ringctl; do chmod u+x builds/*/bin/$name builds/*/libexec/$name/$name builds/*/libexec/$name/program; done 2>/dev/null
+    for name in ringnode ringctl; do
+        chmod u+x builds/*/bin/$name builds/*/libexec/$name/$name builds/*/libexec/$name/program
+    done 2>/dev/null
     for path in "$units"/*.target.wants/"$unit"[-.]*; do [ -L "$path" ] || rm -f "$path"; done
     case $(marked cluster.revision) in *[!0-9]*) rm -f cluster.revision ;; esac
     [ "$(marked cluster.id)" = "$cluster" ] || mark cluster.id "$cluster"
