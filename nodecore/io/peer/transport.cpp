@@ -4,6 +4,7 @@
 #include "nodecore/io/peer/dialer.h"
 #include "nodecore/io/peer/links.h"
 #include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/descriptors.h"
 #include "nodecore/io/stream/socket.h"
 
 #include <QTcpServer>
@@ -35,6 +36,7 @@ PeerTransport::PeerTransport(PeerTransportOptions options, QObject* parent)
 {
     auto listener = std::make_unique<Listener>();
     listener->accepted = [this](int descriptor) { accept(descriptor); };
+    listener->setListenBacklogSize(listenBacklog);
     m_listener = std::move(listener);
     connect(m_listener.get(), &QTcpServer::acceptError, m_listener.get(),
             [this] { QTimer::singleShot(acceptPause, m_listener.get(), [this] { updateAccepting(); }); });

@@ -30,6 +30,7 @@ ClientPort::ClientPort(QString protocol, MemoryBudget& memory, ClientPortOptions
     , m_readBuffer(readAtOnce)
     , m_turnEnd([this] { flushAll(); })
 {
+    setListenBacklogSize(listenBacklog);
     m_sweeper.setInterval(sweepIntervalOf(m_options));
     connect(&m_sweeper, &QTimer::timeout, this, &ClientPort::sweep);
     // After this signal QTcpServer no longer accepts connections. The next sweep starts it again.
@@ -96,6 +97,7 @@ bool ClientPort::hasRoomFor(int descriptor)
                      : QStringLiteral("%1 %2 clients are connected, which is the limit: refusing others")
                            .arg(m_options.maxConnections)
                            .arg(m_protocol));
+    m_refused += isSpare || isFull ? 1 : 0;
     return !isSpare && !isFull;
 }
 

@@ -43,6 +43,7 @@ public:
     void drain();
     bool hasConnections() const { return !m_connections.empty(); }
     size_t connectionCount() const { return m_connections.size(); }
+    quint64 refusedCount() const { return m_refused; } // for lack of room, since the start
 
     // For connections.
     const QString& protocol() const { return m_protocol; }
@@ -78,6 +79,7 @@ private:
     std::vector<char> m_readBuffer;
     QString m_host;
     bool m_turnsAway = false;
+    quint64 m_refused = 0;
     std::vector<ClientConnection*> m_connections;
     std::vector<ClientConnection*> m_toFlush; // null for connections that have ended
     QTimer m_sweeper;                         // runs while there are connections

@@ -10,6 +10,10 @@
 
 namespace ringmaster {
 
+// How many connections may wait for a listener. Qt's default is 50, and a client whose connection the kernel
+// drops tries again only after a second.
+inline constexpr int listenBacklog = 1024;
+
 // Who wants the descriptor. Clients leave an eighth of the limit free, at least eight descriptors; members
 // leave half of that.
 enum class DescriptorUse { Client, Member };

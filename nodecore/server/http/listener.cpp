@@ -14,8 +14,6 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int listenBacklog = 1024;
-
 std::chrono::milliseconds sweepInterval(const HttpListenerOptions& options)
 {
     const Duration shortest = std::min({options.idleTimeout, options.headTimeout, options.bodyTimeout});
