@@ -100,10 +100,9 @@ std::optional<Cell::Expiry> expiryIn(const RespWords& words, size_t at, TimeKind
         to.error("ERR invalid expire time in '" + words[0].toLower() + "' command");
         return std::nullopt;
     }
-    if (ms > nowMs + Ttl(maxTtl).count()) {
-        to.error("ERR invalid expire time: a TTL is at most 3650 days");
-        return std::nullopt;
-    }
+    // Stores and peers know no longer TTL. A refusal would make a cache such as that of Rails keep nothing.
+    if (const qint64 latest = nowMs + Ttl(maxTtl).count(); ms > latest)
+        return Cell::Expiry{.atMs = latest, .isRelative = true};
     return Cell::Expiry{ms, !kind.isAbsolute};
 }
 
