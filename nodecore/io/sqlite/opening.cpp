@@ -18,7 +18,9 @@ void makePrivate(const QString& directory)
     const QDir folder(directory);
     const auto all = QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot;
     const QStringList own = folder.entryList(
-        QStringLiteral("ringmaster.* store.* set-aside-* rebuilding alerts.json health-history").split(u' '),
+        QStringLiteral(
+            "ringmaster.* store.* set-aside-* rebuilding alerts.json health-history sentinels.json")
+            .split(u' '),
         all);
     if (own.size() == folder.entryList(all).size())
         keepFromOthers(directory);

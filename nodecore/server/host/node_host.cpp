@@ -475,8 +475,10 @@ void NodeHost::drain()
         m_impl->kafka->storeCursor();
     if (m_impl->avro)
         m_impl->avro->drain();
-    if (m_impl->redis)
+    if (m_impl->redis) {
+        m_impl->redis->sentinel().announceStop();
         m_impl->redis->server().drain();
+    }
 }
 
 bool NodeHost::isDrained() const

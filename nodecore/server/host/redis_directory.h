@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Redis addresses of the other members. The peer protocol does not carry them, so this node reads each
-// member's /health once after that member has started. On the node's thread.
+// member's /health once after that member has started. A file keeps them, so that a node that starts or is
+// cut off can name another one at once. On the node's thread.
 #pragma once
 
 #include "nodecore/base/types.h"
@@ -19,10 +20,10 @@ class ClusterSight;
 
 class RedisDirectory {
 public:
-    // cluster: must outlive the directory.
-    RedisDirectory(const ClusterSight& cluster, std::optional<TlsFiles> tls);
+    // cluster: must outlive the directory. dataFolder: empty for a node without files.
+    RedisDirectory(const ClusterSight& cluster, std::optional<TlsFiles> tls, const QString& dataFolder);
 
-    // Returns the READY members that have named a Redis port, the reachable ones first.
+    // Returns the READY members that have named a Redis port, in the order that RespSentinel needs.
     std::vector<SentinelPeer> peers() const;
 
 private:
@@ -35,10 +36,12 @@ private:
 
     void refresh();
     void ask(const Member& member, Entry& entry);
+    void save();
 
     const ClusterSight& m_cluster;
     std::map<QString, Entry> m_entries; // by the member's name
-    SystemWorker m_certificateWorker;
+    QString m_path;
+    SystemWorker m_worker;
     MemberRequests m_requests;
     QTimer m_refreshes;
 };

@@ -2,7 +2,6 @@
 #include "nodecore/server/host/redis_service.h"
 
 #include "nodecore/engine/node/node.h"
-#include "nodecore/server/health/process_stats.h"
 #include "nodecore/server/host/announced_address.h"
 #include "nodecore/server/host/node_host.h"
 
@@ -34,11 +33,11 @@ HostPort hostPortOf(const QString& address)
 
 RedisService::RedisService(const Ports& ports, StreamMaker makeStream)
     : m_ports(ports)
-    , m_directory(ports.node.status(), ports.options.tls)
+    , m_directory(ports.node.status(), ports.options.tls, ports.options.dataFolder)
     , m_server({.keys = ports.node.requests(), .node = ports.node.status()}, ports.memory,
                respOptionsOf(ports, std::move(makeStream)))
 {
-    m_server.shared().memoryBytes = [this] { return processStats(m_ports.options.dataFolder).memoryBytes; };
+    m_server.shared().sampler.readFrom(ports.node.ownCopies());
 }
 
 Result<void> RedisService::serve()

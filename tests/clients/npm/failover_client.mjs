@@ -21,8 +21,8 @@ function ioredis() {
 }
 
 function nodeRedis() {
-    const socket = { socketTimeout: 2000, connectTimeout: 2000, ...(tls && { tls: true, ...tls }) };
-    const options = { username, password, pingInterval: 1000, socket };
+    const socket = { socketTimeout: 1000, connectTimeout: 1000, ...(tls && { tls: true, ...tls }) };
+    const options = { username, password, pingInterval: 500, socket };
     return createSentinel({
         name: "ringmaster", sentinelRootNodes: sentinels, nodeClientOptions: options, sentinelClientOptions: options,
     }).on("error", report).connect();

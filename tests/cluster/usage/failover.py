@@ -10,13 +10,18 @@ import signal
 import sys
 import time
 
-from usage import Usage, settle, wait_for
+from usage import WAIT_SECONDS, Usage, settle, wait_for
 
 USER, PASSWORD = "shop", "a long password of the shop"
 
 
 def servers_in(output):
     return re.findall(r"served by (\S+)\n", output.read_text())
+
+
+def saved_sentinels(node):
+    file = node.data / "sentinels.json"
+    return file.exists() and len(json.loads(file.read_text()))
 
 
 class Failover(Usage):
@@ -31,28 +36,53 @@ class Failover(Usage):
         return {"sentinels": [node.redis for node in nodes], **closed}
 
     def kill(self, node, _others):
-        node.stop(signal.SIGKILL)
+        node.end(signal.SIGKILL)
+
+    def stop(self, node, _others):
+        node.process.terminate()
 
     def freeze(self, node, _others):
         """As after a power cut, nobody closes the connections."""
         node.process.send_signal(signal.SIGSTOP)
 
-    def check_goes_on(self, name, command, nodes, mishap):
-        """The mishap hits the client's node. Afterwards the cluster is whole again."""
-        output = self.box.folder / f"{name}-{mishap.__name__}.log"
-        client = self.box.spawn([*command, json.dumps(self.settings(nodes))], output)
-        wait_for(f"{name} begins", lambda: servers_in(output))
-        before = servers_in(output)
-        victim = next(node for node in nodes if node.name == before[-1])
+    def split(self, node, others):
+        node.api("faults", "POST", {"links": [{"peer": other.name, "cut": "both"} for other in others]})
+
+    def check_go_on(self, clients, nodes, mishap):
+        """The mishap hits the node that the clients use. Afterwards the cluster is whole again. clients: commands by name."""
+        logs = {name: self.box.folder / f"{name}-{mishap.__name__}-{len(clients)}.log" for name in clients}
+        processes = [self.box.spawn([*clients[name], json.dumps(self.settings(nodes))], logs[name]) for name in clients]
+        wait_for("the clients begin", lambda: all(map(servers_in, logs.values())))
+        before = {name: servers_in(log) for name, log in logs.items()}
+        victim = next(node for node in nodes if node.name in {servers[-1] for servers in before.values()})
+        elsewhere = {name: clients[name] for name in clients if before[name][-1] != victim.name}
         began = time.monotonic()
         mishap(victim, [node for node in nodes if node is not victim])
-        wait_for(f"{name} goes on", lambda: set(servers_in(output)[len(before):]) - {victim.name})
-        print(f"{name}, {'with TLS and a user' if self.box.pki else 'plain'}: goes on {time.monotonic() - began:.2f} s "
-              f"after the {mishap.__name__}", file=sys.stderr)
-        client.kill()
-        if victim.process.poll() is None:
+
+        def have_all_moved():
+            for name in before.keys() - elsewhere:
+                if set(servers_in(logs[name])[len(before[name]):]) <= {victim.name}:
+                    continue
+                del before[name]
+                print(f"{name}, {'with TLS and a user' if self.box.pki else 'plain'}: goes on {time.monotonic() - began:.2f} s "
+                      f"after the {mishap.__name__}", file=sys.stderr)
+            return before.keys() == elsewhere.keys()
+
+        wait_for(f"the clients go on after the {mishap.__name__}", have_all_moved)
+        for process in processes:
+            process.kill()
+        if mishap in (self.kill, self.stop):
+            victim.process.wait(WAIT_SECONDS)
+            victim.start(nodes)
+        else:
             victim.process.send_signal(signal.SIGCONT)
             self.cut(victim, [])
-        else:
-            victim.start(nodes)
         settle(nodes)
+        if elsewhere:
+            self.check_go_on(elsewhere, nodes, mishap)
+
+    def check_mishaps(self, clients, nodes, *mishaps):
+        for node in nodes:
+            wait_for("each node knows the other sentinels", lambda: saved_sentinels(node) == len(nodes) - 1)
+        for mishap in mishaps or (self.kill, self.stop, self.freeze, self.split):
+            self.check_go_on(clients, nodes, mishap)

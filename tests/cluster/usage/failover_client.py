@@ -13,7 +13,8 @@ if "ca" in settings:
     options |= {"ssl": True, "ssl_ca_certs": settings["ca"], "ssl_check_hostname": True,
                 "username": settings["username"], "password": settings["password"]}
 at_once = redis.retry.Retry(redis.backoff.NoBackoff(), 0)
-client = redis.Sentinel(settings["sentinels"], sentinel_kwargs=dict(options, retry=at_once), **options).master_for("ringmaster")
+to_sentinels = dict(options, retry=at_once, socket_timeout=1)
+client = redis.Sentinel(settings["sentinels"], sentinel_kwargs=to_sentinels, **options).master_for("ringmaster")
 
 for number in itertools.count():
     try:

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""redis-py goes on when it loses its node: with a list of sentinels, and behind HAProxy or nginx. Needs Debian's Python."""
+"""Debian's libraries go on when they lose their node: with a list of sentinels, and redis-py also behind HAProxy or nginx.
+
+Needs Debian's Python."""
 
 import os
 import signal
@@ -13,19 +15,16 @@ import redis
 from failover import PASSWORD, USER, Failover
 from usage import wait_for
 
-CLIENT = [sys.executable, Path(__file__).with_name("failover_client.py")]
+CLIENTS = {name: [program, Path(__file__).with_name(f"failover_client.{ending}")] for name, program, ending in [
+    ("redis-py", sys.executable, "py"), ("redis-rb", "ruby", "rb"), ("Predis", "php", "php"), ("Perl", "perl", "pl")]}
 
 
 class WithSentinels(Failover):
-    def check_mishaps(self, nodes):
-        for mishap in self.kill, self.cut:
-            self.check_goes_on("redis-py", CLIENT, nodes, mishap)
-
     def test_an_open_cluster(self):
-        self.check_mishaps(self.cluster())
+        self.check_mishaps(CLIENTS, self.cluster())
 
     def test_with_tls_and_a_user(self):
-        self.check_mishaps(self.closed_cluster())
+        self.check_mishaps(CLIENTS, self.closed_cluster(), self.kill, self.split)
 
 
 class BehindALoadBalancer(Failover):

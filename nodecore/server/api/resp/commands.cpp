@@ -93,7 +93,8 @@ std::span<const RespCommandSpec> respCommands()
         for (const std::vector<RespCommandSpec>& more :
              {respCounterCommands(), respExpiryCommands(), respItemCommands(), respRandomCommands(),
               respKeyspaceCommands(), respTransactionCommands(), respScriptCommands(), respRingCommands(),
-              respServerCommands(), respMemoryCommands(), respSentinelCommands(), respSubscribeCommands()})
+              respServerCommands(), respInfoCommands(), respMemoryCommands(), respSentinelCommands(),
+              respSubscribeCommands()})
             commands.insert(commands.end(), more.begin(), more.end());
         std::sort(commands.begin(), commands.end(),
                   [](const RespCommandSpec& a, const RespCommandSpec& b) { return a.name < b.name; });

@@ -19,6 +19,9 @@ namespace ringmaster {
 
 struct RespShared;
 
+// Clients compare it to learn which commands exist; ours are those of this version.
+inline constexpr QByteArrayView redisVersion("7.0.0");
+
 inline constexpr qsizetype maxReplyOfCommand = 64 * 1024 * 1024;
 
 struct RespPorts {
@@ -67,7 +70,12 @@ struct RespSession {
     // Whether the cluster had databases when the client asked for one of 1 to 15.
     std::optional<bool> hadDatabases;
     bool hasQuit = false;
-    bool hasUsers = false; // the node is closed; the connection checks credentials before the handler runs
+    // Whether the first command after the login was SENTINEL; nothing before that command.
+    // StackExchange.Redis needs INFO to call the node a sentinel on such a connection, and a plain server on
+    // its others.
+    std::optional<bool> isToSentinel;
+    bool isOfLibrary = false; // it has sent a command with which libraries begin, so its client reconnects
+    bool hasUsers = false;    // the node is closed; the connection checks credentials before the handler runs
     RespTransaction transaction;
     RespSubscriptions subscriptions;
 
@@ -155,6 +163,7 @@ std::vector<RespCommandSpec> respTransactionCommands();
 std::vector<RespCommandSpec> respScriptCommands();
 std::vector<RespCommandSpec> respRingCommands();
 std::vector<RespCommandSpec> respServerCommands();
+std::vector<RespCommandSpec> respInfoCommands();
 std::vector<RespCommandSpec> respMemoryCommands();
 std::vector<RespCommandSpec> respSentinelCommands();
 std::vector<RespCommandSpec> respSubscribeCommands();

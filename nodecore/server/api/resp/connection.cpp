@@ -26,6 +26,17 @@ bool controlsTransaction(QByteArrayView name)
     return std::ranges::count(names, name) > 0;
 }
 
+bool isLogin(QByteArrayView name)
+{
+    return name == QByteArrayView("auth") || name == QByteArrayView("hello");
+}
+
+bool isFailureOfNode(const QByteArray& reply)
+{
+    return reply.startsWith('-') && (reply.startsWith("-NOREPLICAS ") || reply.startsWith("-TRYAGAIN ") ||
+                                     reply.startsWith("-INDOUBT "));
+}
+
 std::vector<QByteArray> distinct(std::vector<QByteArray> keys)
 {
     std::ranges::sort(keys);
@@ -66,12 +77,47 @@ void RespConnection::followSentinel()
                 m_session.subscriptions.writeMessage(messages, channel, message);
                 if (messages.size() > 0)
                     answerLast(messages.take());
+                else if (channel == switchMasterChannel)
+                    m_session.subscriptions.missedSwitch = message;
             });
-    // Nothing shows which connections of a host came through the sentinel.
+    // Nothing shows which connections of a host came through the sentinel. A client that follows the switches
+    // has just got one, and would ask this node again after a close.
     connect(sentinel, &RespSentinel::resigned, this, [this, sentinel] {
-        if (isOpen() && sentinel->hasClientOn(m_session.host))
+        if (isOpen() && sentinel->hasClientOn(m_session.host) &&
+            !m_session.subscriptions.channels.contains(switchMasterChannel))
             closeWhenSent();
     });
+}
+
+void RespConnection::noteKindOfClient(const RespCommandSpec& spec, const RespWords& words)
+{
+    const auto is = [&spec](QByteArrayView name) { return spec.name == name; };
+    if (!m_session.isToSentinel && !isLogin(spec.name))
+        m_session.isToSentinel = is("sentinel");
+    if (is("role") || is("info") || (is("client") && words.size() > 1 && words[1].toLower() == "setinfo"))
+        m_session.isOfLibrary = true;
+}
+
+// Any user may ask the sentinel, and so also what it is.
+Permission RespConnection::permissionFor(const RespCommandSpec* spec, const RespWords& words) const
+{
+    if (spec == nullptr)
+        return Permission::Identified;
+    const bool asksWhatSentinelIs = m_session.isToSentinel == true && spec->name == QByteArrayView("info") &&
+                                    words.size() == 2 && words[1].toLower() == "server";
+    return asksWhatSentinelIs ? Permission::Identified : spec->neededPermission(words);
+}
+
+// A node that is cut off may be unable to check the user. Libraries ask the next sentinel after a lost
+// connection, but not after an error.
+void RespConnection::refuseClient(const RespCommandSpec* spec, const RespError& error)
+{
+    const bool maySeekMaster =
+        spec != nullptr && (isLogin(spec->name) || spec->name == QByteArrayView("sentinel"));
+    if (maySeekMaster && error.word == "TRYAGAIN" && m_server.shared().sentinel.whyNoMaster())
+        closeWhenSent();
+    else
+        decline(spec, error);
 }
 
 bool RespConnection::isBusy() const
@@ -157,8 +203,11 @@ bool RespConnection::answerLocalGets(QByteArrayView& from)
     from = from.sliced(gets.ends[values.size() - 1]);
     m_server.shared().commandsSoFar += values.size();
     RespWriter replies(m_session.version);
-    for (const LocalValue& each : values)
+    for (const LocalValue& each : values) {
+        m_server.shared().lookups->count(!each.set.isEmpty());
         each.set.isEmpty() ? replies.null() : replies.string(each.value);
+    }
+    m_session.isToSentinel = m_session.isToSentinel.value_or(false);
     send(replies.take());
     return true;
 }
@@ -174,11 +223,12 @@ void RespConnection::handle(RespCommand received)
     if (spec != nullptr &&
         spec->name == QByteArrayView("select")) // answerSelect() undoes this if it succeeds
         m_session.isInWrongDatabase = received.words.back() != QByteArray::number(m_session.database);
-    const auto client = m_login.admit(spec ? spec->neededPermission(received.words) : Permission::Identified);
+    const auto client = m_login.admit(permissionFor(spec, received.words));
     if (!client)
-        return decline(spec, client.error());
+        return refuseClient(spec, client.error());
     if (!spec)
         return decline(spec, {.message = whyUnknown(name)});
+    noteKindOfClient(*spec, received.words);
     if (m_session.isOnlySubscriber()) {
         spec = commandOfSubscriber(*spec);
         if (spec == nullptr)
@@ -318,7 +368,12 @@ void RespConnection::finish(Command& command, QByteArray reply)
         }
     }
     endCall(command.bytes);
+    // Another node's sentinel may have sent this client here, so hasClientOn() does not know it.
+    const bool sendsAway =
+        m_session.isOfLibrary && isFailureOfNode(reply) && m_server.shared().sentinel.whyNoMaster();
     answer(command.number, std::move(reply));
+    if (sendsAway && isOpen())
+        closeWhenSent();
     beginGranted();
 }
 

@@ -48,6 +48,9 @@ private:
     void outputTaken() override;
 
     void followSentinel();
+    void noteKindOfClient(const RespCommandSpec& spec, const RespWords& words);
+    Permission permissionFor(const RespCommandSpec* spec, const RespWords& words) const;
+    void refuseClient(const RespCommandSpec* spec, const RespError& error);
 
     bool answerLocalGets(QByteArrayView& from);
     void handle(RespCommand received);

@@ -107,11 +107,21 @@ void countKeys(const RespCall& call, int database, std::function<void(const Resu
     std::make_shared<KeyCensus>(call, database, std::move(done))->readFrom({});
 }
 
-void estimateKeys(const RespCall& call, std::function<void(const Result<KeysByDatabase>&)> done)
+void estimateKeys(const RespCall& call, KeySampler::Done done)
 {
-    if (!hasRespDatabases(call.ports.node))
-        return done(KeysByDatabase{estimatedKeyCount(call.ports.node)});
-    std::make_shared<KeyCensus>(call, std::nullopt, std::move(done))->readFrom({});
+    auto withTtls = [shared = call.shared, alive = QPointer<QObject>(&call.shared->updates),
+                     done = std::move(done)](const Result<KeysByDatabase>& counts) {
+        if (!alive)
+            return;
+        shared->sampler.estimate([counts = *counts, done](KeyspaceFigures figures) {
+            std::ranges::transform(figures, counts, figures.begin(), &DatabaseFigures::scaledTo);
+            done(figures);
+        });
+    };
+    if (hasRespDatabases(call.ports.node))
+        std::make_shared<KeyCensus>(call, std::nullopt, std::move(withTtls))->readFrom({});
+    else
+        withTtls(KeysByDatabase{estimatedKeyCount(call.ports.node)});
 }
 
 } // namespace ringmaster

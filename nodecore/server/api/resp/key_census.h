@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/api/resp/key_sampler.h"
 
 #include <array>
 #include <functional>
@@ -18,7 +19,7 @@ qint64 estimatedKeyCount(const NodeHealth& node);
 // Both use only the ports and `shared` of the call.
 // Counts the keys of one database exactly, or fails.
 void countKeys(const RespCall& call, int database, std::function<void(const Result<KeysByDatabase>&)> done);
-// Never fails.
-void estimateKeys(const RespCall& call, std::function<void(const Result<KeysByDatabase>&)> done);
+// Lists keys, and takes the shares of the TTLs from the sampler.
+void estimateKeys(const RespCall& call, KeySampler::Done done);
 
 } // namespace ringmaster

@@ -123,6 +123,7 @@ struct Reads {
     RespWriter reply;
     RespDone done;
     Allowance allowance;
+    std::shared_ptr<RespLookups> lookups;
     qsizetype bytes = 0; // of the values
 };
 
@@ -141,6 +142,8 @@ void readOne(const std::shared_ptr<Reads>& reads, const RespPorts& ports, size_t
         return finished();
     }
     readValue(ports, name, policy, want, [reads, i, finished = std::move(finished)](RespResult<Value> value) {
+        if (value)
+            reads->lookups->count(value->has_value());
         if (value && *value && !reads->allowance.goesOn((*value)->size()))
             value = std::unexpected(respErrorOf(Allowance::whyStopped()));
         if (value && *value)
@@ -157,7 +160,8 @@ void readAll(RespCall call, RespSiblings policy, Want want, void (*write)(Reads&
     const auto reads = std::make_shared<Reads>(Reads{.values = std::vector<RespResult<Value>>(count),
                                                      .reply = call.writer(),
                                                      .done = std::move(call.done),
-                                                     .allowance = Allowance(call)});
+                                                     .allowance = Allowance(call),
+                                                     .lookups = call.shared->lookups});
     runSideBySide(
         count, keysAtOnce,
         [reads, ports = call.ports, words = std::move(call.words), policy,
@@ -237,7 +241,10 @@ void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
 void answerGet(RespCall call)
 {
     readValue(call.ports, call.words[1], call.session.siblings, Want::String,
-              [reply = call.writer(), done = std::move(call.done)](const RespResult<Value>& value) mutable {
+              [reply = call.writer(), lookups = call.shared->lookups,
+               done = std::move(call.done)](const RespResult<Value>& value) mutable {
+                  if (value)
+                      lookups->count(value->has_value());
                   value ? reply.stringOrNull(*value) : writeError(reply, value.error());
                   done(reply.take());
               });
@@ -304,6 +311,8 @@ void answerSet(RespCall call)
                              : expiryIn(call.words, options->timeAt, options->timeKind, 0, reply);
     if (!fromNow)
         return call.done(reply.take());
+    if (Ttl(fromNow->atMs) == maxTtl) // only with the clock does it show whether Redis takes so long a time
+        return answerOnCell(std::move(call));
     writeValue(call.ports, call.words[1], call.words[options->valueAt], options->precondition,
                Ttl(fromNow->atMs),
                [reply, done = std::move(call.done)](const RequestResult<PutResponse>& result) mutable {

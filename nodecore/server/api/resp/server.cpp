@@ -3,6 +3,11 @@
 
 #include "nodecore/server/api/resp/connection.h"
 
+#include <QRandomGenerator>
+
+#include <array>
+#include <span>
+
 namespace ringmaster {
 
 RespServer::RespServer(const RespPorts& ports, MemoryBudget& memory, RespServerOptions options)
@@ -12,7 +17,10 @@ RespServer::RespServer(const RespPorts& ports, MemoryBudget& memory, RespServerO
     , m_shared(ports.node, m_options.warn)
 {
     m_shared.splitsTransactions = m_options.splitsTransactions;
-    m_shared.connections = [this] { return connectionCount(); };
+    m_shared.port = this;
+    std::array<quint32, 5> id{};
+    QRandomGenerator::system()->generate(id.begin(), id.end());
+    m_shared.runId = QByteArrayView(std::as_bytes(std::span(id))).toByteArray().toHex();
 }
 
 ClientConnection* RespServer::accepted(std::unique_ptr<ByteStream> stream)

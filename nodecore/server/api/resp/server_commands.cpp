@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands about the connection and the node.
-#include "nodecore/base/build.h"
 #include "nodecore/protocol/glob.h"
 #include "nodecore/server/api/resp/commands.h"
 #include "nodecore/server/api/resp/key_census.h"
@@ -11,9 +10,6 @@
 namespace ringmaster {
 
 namespace {
-
-// Clients compare it to learn which commands exist; ours are those of this version.
-constexpr QByteArrayView redisVersion("7.0.0");
 
 void applyEcho(RespCell&, const RespWords& words, RespWriter& to)
 {
@@ -237,57 +233,6 @@ void answerDbsize(RespCall call)
               });
 }
 
-QString infoOnNode(const NodeHealth& node)
-{
-    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(node.stats().uptime).count();
-    return QStringLiteral("# Server\r\nredis_version:%1\r\nringmaster_version:%2\r\nredis_mode:standalone\r\n"
-                          "uptime_in_seconds:%3\r\n\r\n"
-                          "# Ringmaster\r\ncluster:%4\r\nnode:%5\r\nserving:%6\r\n\r\n"
-                          "# Replication\r\nrole:master\r\nconnected_slaves:0\r\n\r\n")
-        .arg(QString::fromLatin1(redisVersion), releaseVersion())
-        .arg(seconds)
-        .arg(node.config().cluster, node.config().name)
-        .arg(node.isServing() ? 1 : 0);
-}
-
-QString infoOnKeys(const KeysByDatabase& counts)
-{
-    QString text = QStringLiteral("# Keyspace\r\n");
-    for (size_t database = 0; database < counts.size(); ++database) {
-        if (database == 0 || counts[database] > 0)
-            text +=
-                QStringLiteral("db%1:keys=%2,expires=0,avg_ttl=0\r\n").arg(database).arg(counts[database]);
-    }
-    return text;
-}
-
-QString infoOnPort(const RespShared& port)
-{
-    return QStringLiteral(
-               "\r\n# Clients\r\nconnected_clients:%1\r\nblocked_clients:0\r\n\r\n"
-               "# Memory\r\nused_memory:%2\r\n\r\n"
-               "# Persistence\r\nloading:0\r\nrdb_bgsave_in_progress:0\r\naof_rewrite_in_progress:0\r\n\r\n"
-               "# Stats\r\ntotal_connections_received:%3\r\ntotal_commands_processed:%4\r\n")
-        .arg(port.connections())
-        .arg(port.memoryBytes())
-        .arg(port.connectionsSoFar)
-        .arg(port.commandsSoFar);
-}
-
-// Libraries send a plain INFO on each new connection, so only INFO keyspace lists keys.
-void answerInfo(RespCall call)
-{
-    auto answer = [onNode = infoOnNode(call.ports.node), onPort = infoOnPort(*call.shared),
-                   reply = call.writer(), done = call.done](const Result<KeysByDatabase>& counts) mutable {
-        reply.text(onNode + infoOnKeys(*counts) + onPort);
-        done(reply.take());
-    };
-    if (std::ranges::any_of(call.words, [](const QByteArray& word) { return word.toLower() == "keyspace"; }))
-        estimateKeys(call, std::move(answer));
-    else
-        answer(KeysByDatabase{estimatedKeyCount(call.ports.node)});
-}
-
 } // namespace
 
 std::vector<RespCommandSpec> respServerCommands()
@@ -305,8 +250,6 @@ std::vector<RespCommandSpec> respServerCommands()
         plainCommand("config", -2, answerConfig),
         plainCommand("command", -1, answerCommand),
         plainCommand("dbsize", 1, answerDbsize, Permission::Read).onDatabase(),
-        plainCommand("info", -1, answerInfo, Permission::Read).alone(),
-
     };
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/engine/node/services.h"
+#include "nodecore/server/api/resp/key_sampler.h"
 #include "nodecore/server/api/resp/notices.h"
 #include "nodecore/server/api/resp/sentinel/sentinel.h"
 #include "nodecore/server/modify/cell_updates.h"
@@ -10,9 +11,20 @@
 #include <QCache>
 
 #include <functional>
+#include <memory>
 #include <utility>
 
 namespace ringmaster {
+
+class ClientPort;
+
+// The reads of keys that have a value, and of those that have none.
+struct RespLookups {
+    quint64 hits = 0;
+    quint64 misses = 0;
+
+    void count(bool hasValue) { ++(hasValue ? hits : misses); }
+};
 
 struct RespShared {
     static constexpr qsizetype cachedScriptBytes = qsizetype{16} * 1024 * 1024;
@@ -21,6 +33,7 @@ struct RespShared {
         : notices(std::move(warn))
         , sentinel(node)
         , maxValueBytes(node.config().maxValueBytes)
+        , sampler(node)
     {}
 
     RespNotices notices;
@@ -31,10 +44,12 @@ struct RespShared {
     bool splitsTransactions = false;                           // runs those with several keys key by key
 
     // For INFO.
-    std::function<size_t()> connections;
+    KeySampler sampler;
+    const ClientPort* port = nullptr;
+    QByteArray runId;
     quint64 connectionsSoFar = 0;
     quint64 commandsSoFar = 0;
-    std::function<qint64()> memoryBytes = [] { return 0; };
+    std::shared_ptr<RespLookups> lookups = std::make_shared<RespLookups>(); // a read may outlive the port
 };
 
 } // namespace ringmaster

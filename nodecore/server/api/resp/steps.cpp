@@ -92,8 +92,11 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
             resolveScript(step, *call.shared);
     }
     const auto outcome = std::make_shared<Result<StepReplies>>();
-    update.function = [outcome, steps = std::move(steps), watch = std::move(watch),
+    const bool isLookup = !update.isWrite && !keysOf(steps).isEmpty();
+    const auto hasValue = std::make_shared<bool>();
+    update.function = [outcome, hasValue, steps = std::move(steps), watch = std::move(watch),
                        version = call.session.version, terms = cellTermsOf(call)](Cell& cell) {
+        *hasValue = cell.exists();
         cell.needsMajority |= watch.has_value();
         if (watch &&
             (cell.isChanged || watch->dots != cell.dots || watch->renewal != cell.read.lastRenewal())) {
@@ -105,8 +108,11 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
         if (*outcome)
             cell = std::move(changed);
     };
-    update.done = [outcome, isWrite = update.isWrite,
+    update.done = [outcome, hasValue, lookups = isLookup ? call.shared->lookups : nullptr,
+                   isWrite = update.isWrite,
                    done = std::move(done)](const RequestResult<PutResponse>& result) {
+        if (result && lookups)
+            lookups->count(*hasValue);
         if (result && *outcome)
             return done(**outcome);
         RequestFailure why =

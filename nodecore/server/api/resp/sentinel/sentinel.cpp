@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/node/services.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace ringmaster {
@@ -13,6 +14,13 @@ namespace {
 
 constexpr std::chrono::milliseconds sentinelCheckInterval{250};
 constexpr qsizetype mostClientHosts = 4096;
+// The links that one cut ends are lost within this time. A peer that was lost earlier is probably down.
+constexpr std::chrono::seconds spreadOfCut{5};
+
+bool reachesMinority(const Availability& keys)
+{
+    return 2 * keys.membersUp < keys.membersTotal;
+}
 
 } // namespace
 
@@ -54,10 +62,25 @@ std::optional<QString> RespSentinel::whyNoMaster() const
         return u"it does not serve, and its /health says why"_s;
     // If the node reaches most members, no other node serves more keys, and clients keep what still works.
     const Availability keys = m_node.availability();
-    if (!keys.isWhole() && 2 * keys.membersUp < keys.membersTotal)
+    if (!keys.isWhole() && reachesMinority(keys))
         return u"it reaches only %1 of %2 members, and lacks a quorum"_s.arg(keys.membersUp)
             .arg(keys.membersTotal);
     return std::nullopt;
+}
+
+std::optional<HostPort> RespSentinel::nextSubstitute()
+{
+    std::vector<SentinelPeer> likely = peers();
+    if (likely.empty())
+        return std::nullopt;
+    // In a minority, the peers that this node reaches are cut off too.
+    if (reachesMinority(m_node.availability()) && !likely.back().isReachable)
+        std::erase_if(likely, [](const SentinelPeer& peer) { return peer.isReachable; });
+    std::erase_if(likely, [best = likely.front()](const SentinelPeer& peer) {
+        return peer.isReachable != best.isReachable ||
+               peer.unreachableFor > best.unreachableFor + spreadOfCut;
+    });
+    return likely[m_substitutesNamed++ % likely.size()].address;
 }
 
 void RespSentinel::noteClient(const QHostAddress& host)
@@ -84,6 +107,8 @@ void RespSentinel::watch()
 void RespSentinel::check()
 {
     const bool isMaster = !whyNoMaster();
+    if (isMaster)
+        callClientsOfLostPeers();
     if (isMaster == m_wasMaster)
         return;
     m_wasMaster = isMaster;
@@ -91,8 +116,30 @@ void RespSentinel::check()
     Q_EMIT published(isMaster ? "-sdown" : "+sdown", master.toUtf8());
     if (isMaster)
         return;
+    if (const std::optional<HostPort> substitute = nextSubstitute())
+        publishSwitch(m_address, *substitute);
     Q_EMIT resigned();
     m_clientHosts.clear();
+}
+
+// Jedis leaves its node only at this message, which a node that is dead or hangs cannot send.
+void RespSentinel::callClientsOfLostPeers()
+{
+    const QSet<QString> known = std::exchange(m_lost, {});
+    for (const SentinelPeer& peer : peers()) {
+        if (peer.isReachable)
+            continue;
+        m_lost.insert(peer.address.toString());
+        if (!known.contains(peer.address.toString()))
+            publishSwitch(peer.address, m_address);
+    }
+}
+
+void RespSentinel::publishSwitch(const HostPort& from, const HostPort& to)
+{
+    const QString message = u"%1 %2 %3 %4 %5"_s.arg(masterName(), from.host, QString::number(from.port),
+                                                    to.host, QString::number(to.port));
+    Q_EMIT published(switchMasterChannel.toByteArray(), message.toUtf8());
 }
 
 } // namespace ringmaster

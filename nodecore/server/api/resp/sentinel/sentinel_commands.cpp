@@ -22,12 +22,20 @@ void writeInstance(RespWriter& to, const InstanceFields& fields)
     }
 }
 
-void writeMaster(RespWriter& to, const RespSentinel& sentinel)
+// What a question is answered from.
+struct SentinelView {
+    const RespSentinel& sentinel;
+    HostPort master;
+    bool isDown = false; // that master
+};
+
+void writeMaster(RespWriter& to, const SentinelView& view)
 {
+    const RespSentinel& sentinel = view.sentinel;
     writeInstance(to, {{"name", sentinel.masterName()},
-                       {"ip", sentinel.address().host},
-                       {"port", QString::number(sentinel.address().port)},
-                       {"flags", sentinel.whyNoMaster() ? u"s_down,master"_s : u"master"_s},
+                       {"ip", view.master.host},
+                       {"port", QString::number(view.master.port)},
+                       {"flags", view.isDown ? u"s_down,master"_s : u"master"_s},
                        {"role-reported", u"master"_s},
                        {"config-epoch", u"0"_s},
                        {"num-slaves", u"0"_s},
@@ -35,40 +43,45 @@ void writeMaster(RespWriter& to, const RespSentinel& sentinel)
                        {"quorum", u"1"_s}});
 }
 
-void writeMasters(RespWriter& to, const RespSentinel& sentinel)
+void writeMasters(RespWriter& to, const SentinelView& view)
 {
     to.array(1);
-    writeMaster(to, sentinel);
+    writeMaster(to, view);
 }
 
-void writeMasterAddress(RespWriter& to, const RespSentinel& sentinel)
+void writeMasterAddress(RespWriter& to, const SentinelView& view)
 {
+    if (view.isDown) {
+        to.nullArray();
+        return;
+    }
     to.array(2);
-    to.text(sentinel.address().host);
-    to.string(QByteArray::number(sentinel.address().port));
+    to.text(view.master.host);
+    to.string(QByteArray::number(view.master.port));
 }
 
 // No peer has the flag s_down: node-redis would forget that peer, and may need it after the next failure.
-void writeSentinels(RespWriter& to, const RespSentinel& sentinel)
+// Perl's Redis takes the name for the address.
+void writeSentinels(RespWriter& to, const SentinelView& view)
 {
-    const std::vector<SentinelPeer> peers = sentinel.peers();
+    const std::vector<SentinelPeer> peers = view.sentinel.peers();
     to.array(std::ssize(peers));
     for (const SentinelPeer& peer : peers) {
-        writeInstance(to, {{"name", peer.name},
+        writeInstance(to, {{"name", peer.address.toString()},
                            {"ip", peer.address.host},
                            {"port", QString::number(peer.address.port)},
                            {"flags", u"sentinel"_s}});
     }
 }
 
-void writeNoReplicas(RespWriter& to, const RespSentinel& /*sentinel*/)
+void writeNoReplicas(RespWriter& to, const SentinelView& /*view*/)
 {
     to.array(0);
 }
 
 struct SentinelQuestion {
     QByteArrayView name;
-    void (*write)(RespWriter&, const RespSentinel&) = nullptr;
+    void (*write)(RespWriter&, const SentinelView&) = nullptr;
     bool takesMasterName = true;
     bool namesMaster = false;
 };
@@ -81,9 +94,9 @@ constexpr SentinelQuestion sentinelQuestions[] = {
     {.name = "replicas", .write = writeNoReplicas},
     {.name = "slaves", .write = writeNoReplicas}};
 
-// A node that is no master must refuse in the way that makes each library ask the next node. node-redis needs
-// an error, because after the flag s_down it asks the same node again. redis-py sends MASTERS and needs that
-// flag, because it gives up at an error.
+// A node that is no master names another one, except in MASTERS: after the flag s_down, redis-py asks the
+// next node, which knows better. If the node knows no other, node-redis needs an error for MASTER, because
+// after that flag it asks the same node again.
 QByteArray sentinelReply(const RespCall& call)
 {
     const QByteArray name = call.words[1].toLower();
@@ -96,17 +109,21 @@ QByteArray sentinelReply(const RespCall& call)
     if (question->takesMasterName && call.words[2] != sentinel.masterName().toUtf8())
         return errorReply(call, u"No such master with that name: use the cluster's name, \"%1\""_s.arg(
                                     sentinel.masterName()));
+    SentinelView view{.sentinel = sentinel, .master = sentinel.address()};
     if (question->namesMaster) {
         const std::optional<QString> why = sentinel.whyNoMaster();
+        const auto other = why && question->takesMasterName ? sentinel.nextSubstitute() : std::nullopt;
+        view.master = other.value_or(view.master);
+        view.isDown = why && !other;
         if (!why)
             sentinel.noteClient(call.session.host);
-        else if (question->takesMasterName)
+        else if (!other && question->write == writeMaster)
             return errorReply(Error{
                 ErrorCode::Unavailable,
                 u"Ask another node. %1 is no master now: %2."_s.arg(call.ports.node.config().name, *why)});
     }
     RespWriter reply = call.writer();
-    question->write(reply, sentinel);
+    question->write(reply, view);
     return reply.take();
 }
 

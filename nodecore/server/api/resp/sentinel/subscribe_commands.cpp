@@ -4,6 +4,7 @@
 #include "nodecore/server/api/resp/shared.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ringmaster {
 
@@ -46,6 +47,9 @@ QByteArray subscribe(const RespCall& call, const QByteArrayList& names)
             subscribed.append(name);
         confirmSubscription(reply, call, name);
     }
+    RespSubscriptions& all = call.session.subscriptions;
+    if (!all.missedSwitch.isEmpty() && all.channels.contains(switchMasterChannel))
+        all.writeMessage(reply, switchMasterChannel.toByteArray(), std::exchange(all.missedSwitch, {}));
     return reply.take();
 }
 

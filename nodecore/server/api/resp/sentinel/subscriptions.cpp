@@ -11,8 +11,21 @@ namespace {
 
 bool isSentinelEvent(QByteArrayView name)
 {
-    static constexpr QByteArrayView events[] = {
-        "switch-master", "sdown", "odown", "slave", "sentinel", "slave-reconf-done", "replica-reconf-done"};
+    static constexpr QByteArrayView events[] = {"convert-to-slave",
+                                                "elected-leader",
+                                                "failover-end",
+                                                "failover-end-for-timeout",
+                                                "fix-slave-config",
+                                                "odown",
+                                                "reboot",
+                                                "replica-reconf-done",
+                                                "reset-master",
+                                                "role-change",
+                                                "sdown",
+                                                "sentinel",
+                                                "slave",
+                                                "slave-reconf-done",
+                                                "switch-master"};
     return std::ranges::count(events, name) > 0;
 }
 
@@ -38,18 +51,19 @@ void RespSubscriptions::writeMessage(RespWriter& to, const QByteArray& channel,
     }
 }
 
+// Lettuce and node-redis omit some signs.
 bool isSentinelChannel(const QByteArray& name)
 {
-    return (name.startsWith('+') || name.startsWith('-')) && isSentinelEvent(name.sliced(1));
+    return isSentinelEvent(name.startsWith('+') || name.startsWith('-') ? name.sliced(1) : name);
 }
 
-// A wider pattern such as * is refused: its client may wait for the messages of an application.
+// Other patterns are refused: their client may wait for the messages of an application.
 bool isSentinelPattern(const QByteArray& pattern)
 {
     constexpr QByteArrayView eitherSign("[-+]");
     if (pattern.startsWith(eitherSign))
         return isSentinelEvent(pattern.sliced(eitherSign.size()));
-    return isSentinelChannel(pattern) || pattern == "switch-master"; // node-redis omits this sign
+    return isSentinelChannel(pattern) || pattern == "*";
 }
 
 } // namespace ringmaster

@@ -12,6 +12,9 @@ namespace ringmaster {
 struct RespSubscriptions {
     QByteArrayList channels;
     QByteArrayList patterns;
+    // The last +switch-master that the connection has not listened to. StackExchange.Redis listens on one
+    // sentinel, and moves to an open connection of another one only after that message has passed.
+    QByteArray missedSwitch;
 
     qsizetype count() const { return channels.size() + patterns.size(); }
     // Writes the message once for each subscription that matches the channel.
