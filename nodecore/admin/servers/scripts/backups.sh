@@ -4,6 +4,14 @@
 
 look_at_backups() {
     set -- backups/*.manifest
+    result=$(marked backup/result)
+    if [ ! -f "$1" ] && [ "${result%% *}" = verified ]; then
+        tell backup "failed ${result#* }"
+        tell backup.words "Its files are gone."
+    else
+        tell backup "$result"
+        [ ! -r backup/words ] || tell_lines backup.words <backup/words
+    fi
     [ ! -f "$1" ] || tell backup.verified "$(marked backup/verified)"
     tell backup.copied "$(marked backup/copied)"
     [ ! -f backup/copy-words ] || tell_lines backup.copied.words <backup/copy-words

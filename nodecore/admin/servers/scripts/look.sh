@@ -81,8 +81,6 @@ look() {
         look_at_node "$node"
     done
     [ ! -e backup/timer ] && [ ! -f "$units/$unit.backup.timer" ] || tell timer
-    tell backup "$(marked backup/result)"
-    [ ! -r backup/words ] || tell_lines backup.words <backup/words
     look_at_backups
 }
 
