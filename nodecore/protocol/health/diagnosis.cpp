@@ -287,10 +287,10 @@ QString inOrderOf(const QList<Finding>& findings, const Evidence& evidence)
           {PortClosed, RedisPortClosed, AvroPortClosed, RequestsFail});
     check(u"clocks"_s, heard.size() > 1, {ClockSkew});
     check(u"certificates"_s, evidence.view->certificateExpires.isValid(),
-          {CertificateExpired, CertificateExpires});
+          {ServerIncomplete, CertificateExpired, CertificateExpires});
     check(u"backups"_s, evidence.view->server && areAllHeard,
-          {TimerLost, BackupMissing, BackupFailed, BackupOld, BackupCopyFailed, NoBackups});
-    check(u"restarts"_s, manager && manager->isOnServers, {Unsupervised});
+          {ServerIncomplete, TimerLost, BackupMissing, BackupFailed, BackupOld, BackupCopyFailed, NoBackups});
+    check(u"restarts"_s, manager && manager->isOnServers, {ServerIncomplete, Unsupervised});
     if (topics.isEmpty())
         return {};
     const QString last = topics.takeLast();

@@ -163,6 +163,7 @@ private Q_SLOTS:
             QCOMPARE(listOf(shop.ofManager()),
                      u"warning server_incomplete:db2 mend; warning server_wiped:db3 reinstall"_s);
             QVERIFY(shop.ofManager().findings.first().remedy.advice.startsWith(shop.node(2).flaws));
+            QVERIFY(!shop.ofManager().inOrder.contains(u"restarts"_s));
         }
     }
 
