@@ -174,7 +174,7 @@ class Shop:
     def stores(self, server, node):
         """Tells the node's database from any other, and names what was set aside."""
         return self.as_op(server, f"""stat -c %i {FOLDER}/{node}/data/ringmaster.db
-            find {FOLDER} -name '*-until-*' -o -name 'set-aside*'""")
+            find {FOLDER} -name 'data-until-*' -o -name 'set-aside*'""")
 
     def close(self, servers, mishap):
         """The hosts' firewall does not see the application, whose packets begin at the switch."""

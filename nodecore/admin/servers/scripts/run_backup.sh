@@ -44,6 +44,9 @@ note() {
 begin_folder() {
     today=$(date +%Y%m%d-%H%M%S)
     [ -L backup/begun ] || [ ! -e backups ] || mv backups "backups-until-$today"
+    # ringctl takes no folder that has lost all its manifests.
+    set -- backups/*.manifest
+    [ -f "$1" ] || [ -e backups/unfinished ] || [ ! -f backups/cluster-record.json ] || mv backups "backups-until-$today"
     [ -e backups ] && [ "$(marked backup/begun)" != yes ] || mark backup/begun "$today"
 }
 
