@@ -83,6 +83,7 @@ void ClientPort::incomingConnection(qintptr wideDescriptor)
     std::unique_ptr<ByteStream> stream = m_options.makeStream(descriptor, StreamSide::Accepted);
     if (!hasRoomFor(descriptor))
         return; // closes the stream
+    m_inUseUntil.setRemainingTime(std::chrono::days(1));
     m_connections.push_back(accepted(std::move(stream)));
     if (!m_sweeper.isActive())
         m_sweeper.start();

@@ -9,6 +9,7 @@
 #include "nodecore/io/stream/socket_stream.h"
 #include "nodecore/io/stream/turn_end.h"
 
+#include <QDeadlineTimer>
 #include <QTcpServer>
 #include <QTimer>
 
@@ -42,6 +43,8 @@ public:
     // Stops listening, and closes each connection when its requests in progress are answered.
     void drain();
     bool hasConnections() const { return !m_connections.empty(); }
+    // True if a client is connected, or has connected during the last day.
+    bool isInUse() const { return hasConnections() || !m_inUseUntil.hasExpired(); }
     size_t connectionCount() const { return m_connections.size(); }
     quint64 refusedCount() const { return m_refused; } // for lack of room, since the start
 
@@ -79,6 +82,7 @@ private:
     std::vector<char> m_readBuffer;
     QString m_host;
     bool m_turnsAway = false;
+    QDeadlineTimer m_inUseUntil;
     quint64 m_refused = 0;
     std::vector<ClientConnection*> m_connections;
     std::vector<ClientConnection*> m_toFlush; // null for connections that have ended

@@ -40,16 +40,19 @@ std::optional<Finding> portFinding(const Evidence& evidence, QLatin1StringView p
     const QStringList nodes = nodesOfProbes(probes);
     // A closed HTTP port also withholds its node's probes, so an open one may show only in its own report.
     const bool isAnyOpen = hasAnyPassed || (isHttp && !evidence.reporting(&NodeReport::wasProbed).isEmpty());
+    // A firewall may always have admitted only the clients to the other ports.
+    const bool keepsAllOut = !isAnyOpen && (isHttp || std::ranges::any_of(probes, &PortProbe::hasEverPassed));
+    const QString forClients = keepsAllOut ? u"No %1 client can connect."_s.arg(port)
+                               : isAnyOpen ? u"Clients must use the other nodes."_s
+                                           : u"No client has come in either."_s;
     const PortProbe& first = probes.first();
     return Finding{
         .code = code,
-        .severity = isAnyOpen ? FindingSeverity::Warning : FindingSeverity::Critical,
+        .severity = keepsAllOut ? FindingSeverity::Critical : FindingSeverity::Warning,
         .subjects = evidence.placesOf(nodes),
         .since = evidence.snapshot.now.addMSecs(-first.failingMs),
         .title = about(nodes, u"The %2 port of %1 is closed"_s, u"The %2 ports of %1 are closed"_s).arg(port),
-        .effect = u"A member cannot connect to %1: %2. %3"_s.arg(
-            first.address, first.problem,
-            isAnyOpen ? u"Clients must use the other nodes."_s : u"No %1 client can connect."_s.arg(port)),
+        .effect = u"A member cannot connect to %1: %2. %3"_s.arg(first.address, first.problem, forClients),
         .remedy = {.advice = u"Open the port in the firewall, for the clients and for the other members."_s}};
 }
 

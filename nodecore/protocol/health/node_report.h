@@ -47,9 +47,10 @@ struct PortProbe {
     QString port;
     QString address = {};
     bool hasPassed = false; // false also while the answer is outstanding
-    bool isClosed = false;  // the failure is that of the connection, and not of the request
-    qint64 failingMs = 0;   // from the first to the latest of the failures in a row
-    QString problem = {};   // of the latest failure
+    bool hasEverPassed = false;
+    bool isClosed = false; // the failure is that of the connection, and not of the request
+    qint64 failingMs = 0;  // from the first to the latest of the failures in a row
+    QString problem = {};  // of the latest failure
     friend bool operator==(const PortProbe&, const PortProbe&) = default;
 
     static void fields(auto& json, auto& probe)
@@ -58,6 +59,7 @@ struct PortProbe {
         json("port", probe.port);
         json("address", probe.address);
         json("passed", probe.hasPassed);
+        json("ever_passed", probe.hasEverPassed);
         json("closed", probe.isClosed);
         json("failing_ms", probe.failingMs);
         json("problem", probe.problem);

@@ -95,6 +95,9 @@ QList<PortProbe> PortProber::probes() const
 {
     QList<PortProbe> probes;
     for (const auto& [name, port] : m_ports) {
+        // The firewall admits the clients, and was never meant to admit this node.
+        if (port.hasClients && !port.latest.hasEverPassed)
+            continue;
         probes.append(port.latest);
         probes.last().hasPassed &= !port.isOutstanding;
     }
@@ -122,11 +125,13 @@ void PortProber::probeHttp(const QString& node, const Result<SharedCredentials>&
         const QJsonObject answer = result ? documentFrom(result->body).object() : QJsonObject();
         for (const QLatin1StringView port : {client_port::redis, client_port::avro}) {
             const PortName other(name.first, port);
-            const QString address = health_json::text(answer[other.second.toLower()]);
-            if (address.isEmpty() || !m_ports.contains(name))
+            const QJsonValue told = answer[other.second.toLower()];
+            if (!told.isObject() || !m_ports.contains(name)) {
                 m_ports.erase(other);
-            else if (begin(other, address))
+            } else if (begin(other, health_json::text(told["address"_L1]))) {
+                m_ports.at(other).hasClients = told["in_use"_L1].toBool();
                 probeOther(other, credentials);
+            }
         }
         if (!result)
             take(name, result.error());
@@ -181,6 +186,7 @@ void PortProber::take(const PortName& name, const std::optional<NodeFailure>& fa
     using enum NodeFailure::Kind;
     port.isOutstanding = false;
     port.latest.hasPassed = !failure;
+    port.latest.hasEverPassed |= !failure;
     port.latest.isClosed = failure && (failure->kind == NotConnected || failure->kind == Broken);
     port.latest.failingMs = failure ? port.sinceFirstFailure.elapsed() : 0;
     port.latest.problem = failure ? failure->detail : QString();

@@ -38,6 +38,7 @@ private:
         PortProbe latest;
         QElapsedTimer sinceFirstFailure = {};
         bool isOutstanding = false;
+        bool hasClients = false; // by its node's word
     };
     using PortName = std::pair<QString, QString>; // the node, and a name of client_port
 

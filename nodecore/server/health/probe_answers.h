@@ -21,7 +21,8 @@ public:
     struct Ports {
         Node& node;
         Store& store;
-        // The addresses at which other machines reach the further ports, by "redis" and "avro".
+        // By "redis" and "avro": the "address" at which other machines reach the port, and whether it is
+        // "in_use".
         std::function<QJsonObject()> otherPorts;
     };
     explicit ProbeAnswers(Ports ports);

@@ -274,14 +274,17 @@ QJsonObject NodeHost::Impl::portsToProbe() const
     const AnnouncedHttp beside{.listeningHost = hostPortOf(options.node.httpAddress).host,
                                .announcedHost = hostPortOf(node->config().httpAddress).host};
     QJsonObject ports;
-    const auto add = [&](const QString& name, const HostPort& listening) {
+    const auto add = [&](const QString& name, const ClientPort& port) {
+        const HostPort listening = hostPortOf(port.listeningAddress());
         if (!isLoopbackHost(listening.host) || isLoopbackHost(beside.announcedHost))
-            ports.insert(name, announcedBesideHttp(listening, beside, options.advertisedHost));
+            ports.insert(name, QJsonObject{{QStringLiteral("address"),
+                                            announcedBesideHttp(listening, beside, options.advertisedHost)},
+                                           {QStringLiteral("in_use"), port.isInUse()}});
     };
     if (redis && options.advertisedRedis.isEmpty())
-        add(QStringLiteral("redis"), hostPortOf(redis->server().listeningAddress()));
+        add(QStringLiteral("redis"), redis->server());
     if (avro)
-        add(QStringLiteral("avro"), hostPortOf(avro->listeningAddress()));
+        add(QStringLiteral("avro"), *avro);
     return ports;
 }
 

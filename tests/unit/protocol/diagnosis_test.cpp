@@ -542,6 +542,16 @@ private Q_SLOTS:
         QCOMPARE(shop.ofNodes().severity(), FindingSeverity::Warning);
     }
 
+    void aRedisPortThatWasNeverOpenToMembersIsOnlyAWarning()
+    {
+        Shop shop;
+        shop.report(1).probes.append(
+            {.node = u"n5"_s, .port = client_port::redis, .isClosed = true, .failingMs = 5000});
+        QCOMPARE(listOf(shop.ofNodes()), u"warning redis_port_closed:db5 none"_s);
+        shop.report(1).probes.last().hasEverPassed = true;
+        QCOMPARE(listOf(shop.ofNodes()), u"critical redis_port_closed:db5 none"_s);
+    }
+
     void aNodeWhoseProbesFailIsNamed()
     {
         Shop shop;
