@@ -118,7 +118,9 @@ void JobStrip::goOn()
     JobKeeper& jobs = m_context.session.jobs();
     const BannerSources from = sources();
     const bool isOwn = from.own && from.own->state != JobRun::State::Done;
-    if (isOwn && !m_context.session.mark().production && jobs.kind() != JobKind::Destroy)
+    // Another machine may have finished a maintenance meanwhile, and its repetition would reboot all servers.
+    const bool mustAsk = jobs.kind() == JobKind::Destroy || jobs.kind() == JobKind::Maintain;
+    if (isOwn && !m_context.session.mark().production && !mustAsk)
         return jobs.resume();
     const bool isRecorded = from.unfinished && (!isOwn || from.unfinished->kind == jobs.kind());
     m_context.askJob(isOwn && !isRecorded ? from.own->request : JobRequest{.kind = JobKind::Continue});
