@@ -230,6 +230,12 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(m_cluster->pathOn(u"db1"_s, u"n1/tls/node.key"_s)));
         ServerCluster::write(m_cluster->pathOn(u"db1"_s, u"n1/options"_s), u"set --"_s);
         lose(u"db3"_s);
+        const QString copy = m_cluster->pathOn(u"db2"_s, u"cluster.json"_s);
+        const QString own = QString::fromUtf8(contentOf(copy));
+        ServerCluster::write(copy, QString(own).replace(m_cluster->record().id, u"0123abcd"_s));
+        QVERIFY(!m_cluster->run({.kind = JobKind::Mend, .nodes = {u"db2"_s}}).isEmpty());
+        QVERIFY(contentOf(copy).contains("0123abcd"));
+        ServerCluster::write(copy, own);
         VERIFY_SAYS(replace(u"db2"_s, u"db2"_s), u"n2 still has its store"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Rejoin, .nodes = {u"n2"_s}}), u"cluster mend db2"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Mend, .nodes = {u"db3"_s}}), u"db3 does not answer"_s);

@@ -65,6 +65,7 @@ class MaintenanceTest(OnServers):
             self.decide(server, "reboot", "yes")
 
     def all_reboot_without_an_alert(self):
+        self.hosts.shell("db1", "shutdown -r +600")  # the job must not wait for that one
         self.job("maintain", "--reboot")
         self.assertEqual([self.boots(server) for server in NAMES], [2, 2, 2])
         self.assertEqual(self.of_nodes("state"), {"n1": "serving", "n2": "serving", "n3": "serving"})

@@ -91,8 +91,10 @@ Result<void> MaintenanceTurn::awaitWork()
         const Result<QString> awaited = told       ? advance(*told)
                                         : isSilent ? u"Waiting for %1 to return."_s.arg(m_server)
                                                    : told.error().message;
-        if (!awaited)
-            return std::unexpected(awaited.error());
+        if (!awaited) // a script fails with Conflict
+            return failure(awaited.error().code == ErrorCode::Conflict ? ErrorCode::PreconditionFailed
+                                                                       : awaited.error().code,
+                           awaited.error().message);
         m_step.report(*awaited);
         if (told && !m_hasAskedForReboot && told->line(u"next"_s) != u"boot")
             giveUp.setRemainingTime(longest);
@@ -129,6 +131,8 @@ Result<QString> MaintenanceTurn::reboot()
     m_cluster.release(m_server);
     m_hasAskedForReboot = true;
     const Result<ToldFacts> told = agent().ask({u"begin_reboot"_s}); // the reboot may cut the answer off
+    if (!told && told.error().code == ErrorCode::Conflict)
+        return std::unexpected(told.error());
     if (told && told->has(u"refused"_s))
         return failure(ErrorCode::PreconditionFailed,
                        u"%1 refuses to reboot: %2"_s.arg(m_server, told->line(u"refused"_s)));

@@ -25,9 +25,14 @@ check_reboot() {
         "as with \"$(id -un) ALL=NOPASSWD: /usr/sbin/reboot\", or in polkit."
 }
 
-# The user's command may have asked for a reboot by itself.
+is_shutdown_near() {
+    due=$(sed -n 's/^USEC=\([0-9]*\)[0-9]\{6\}$/\1/p' /run/systemd/shutdown/scheduled)
+    [ -n "$due" ] && [ "$due" -lt $(($(date +%s) + 300)) ]
+}
+
+# The user's command may have asked for a reboot by itself. One that is set for tonight is not this turn's.
 is_going_down() {
-    [ -e /run/systemd/shutdown/scheduled ] || [ "$(ask_logind get-property PreparingForShutdown)" = "b true" ] ||
+    is_shutdown_near || [ "$(ask_logind get-property PreparingForShutdown)" = "b true" ] ||
         { has_systemd && [ "$(systemctl is-system-running)" = stopping ]; }
 } 2>/dev/null
 

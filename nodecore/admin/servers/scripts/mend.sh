@@ -147,9 +147,12 @@ judge_server() {
 is_supervised() { [ -d /run/systemd/system ] && lingers; }
 has_own_backups() { grep -qsF "$cluster" "$folder/backups/cluster-record.json"; }
 
-# Prints the id of the folder's cluster. A mark that the folder's own record contradicts counts as none.
+# Prints the id of the folder's cluster. A mark that the folder's own record contradicts counts as none. Without
+# a mark, the record of another cluster counts.
 cluster_of_folder() {
     id=$(marked "$folder/cluster.id")
+    [ -n "$id" ] || [ -z "$members" ] ||
+        id=$(sed -n 's/^    "id": "\([0-9a-f]*\)",$/\1/p' "$folder/cluster.json" 2>/dev/null | grep -vxF "$cluster")
     [ "$id" != "$cluster" ] && [ -n "$members" ] && grep -qsF "$cluster" "$folder/cluster.json" || echo "$id"
 }
 
