@@ -40,11 +40,11 @@ std::optional<Finding> portFinding(const Evidence& evidence, QLatin1StringView p
     const QStringList nodes = nodesOfProbes(probes);
     // A closed HTTP port also withholds its node's probes, so an open one may show only in its own report.
     const bool isAnyOpen = hasAnyPassed || (isHttp && !evidence.reporting(&NodeReport::wasProbed).isEmpty());
-    // A firewall may always have admitted only the clients to the other ports.
-    const bool keepsAllOut = !isAnyOpen && (isHttp || std::ranges::any_of(probes, &PortProbe::hasEverPassed));
+    // A port that no member has ever reached may admit only the clients, or lie behind a translation.
+    const bool keepsAllOut = !isAnyOpen && std::ranges::any_of(probes, &PortProbe::hasEverPassed);
     const QString forClients = keepsAllOut ? u"No %1 client can connect."_s.arg(port)
                                : isAnyOpen ? u"Clients must use the other nodes."_s
-                                           : u"No client has come in either."_s;
+                                           : u"Clients may be kept out too."_s;
     const PortProbe& first = probes.first();
     return Finding{
         .code = code,

@@ -104,6 +104,13 @@ bool haveProbesPassed(const Evidence& evidence)
            passes(client_port::avro, FindingCode::AvroPortClosed);
 }
 
+bool keepsSomeClientOut(const Finding& finding)
+{
+    using enum FindingCode;
+    return finding.code == LoginsRefused || (finding.severity == FindingSeverity::Critical &&
+                                             hasCode(finding, {PortClosed, RedisPortClosed, AvroPortClosed}));
+}
+
 // The view counts its quorums with the members that it reaches. It may not have noticed an end or a full disk
 // yet, and it knows nothing of ports and logins.
 bool isServiceProven(const QList<Finding>& findings, const Evidence& evidence)
@@ -120,7 +127,7 @@ bool isServiceProven(const QList<Finding>& findings, const Evidence& evidence)
                !view.fullMembers.contains(report.name);
     });
     return view.notServing.isEmpty() && unnoticedEnds.isEmpty() && unnoticedDisks.isEmpty() &&
-           haveProbesPassed(evidence) && !anyHasCode(findings, {FindingCode::LoginsRefused});
+           haveProbesPassed(evidence) && std::ranges::none_of(findings, keepsSomeClientOut);
 }
 
 // Failing requests are the effect of their causes, and a finding of their own only without a cause.
@@ -277,7 +284,8 @@ QString inOrderOf(const QList<Finding>& findings, const Evidence& evidence)
         if (isChecked && !anyHasCode(findings, codes))
             topics.append(topic);
     };
-    check(u"disks"_s, evidence.view->diskBytes > 0, {DiskFull, DiskFillsUp});
+    check(u"disks"_s, std::ranges::all_of(evidence.snapshot.reports, &NodeReport::diskBytes),
+          {DiskFull, DiskFillsUp});
     check(u"stores"_s, true, {StoreDamaged, DamagedRecords, WritesLost, Refilling, Backlog});
     check(u"links"_s, heard.size() > 1, {Split, SlowLink});
     QStringList probed;

@@ -42,7 +42,11 @@ struct Finding {
 
     // Equal in two lists as long as the same thing is wrong.
     QString identity() const { return code.text() + u':' + subjects.join(u','); }
-    bool isDismissible() const { return std::ranges::contains(dismissibleFindings, code.value()); }
+    bool isDismissible() const
+    {
+        return severity != FindingSeverity::Critical &&
+               std::ranges::contains(dismissibleFindings, code.value());
+    }
     friend bool operator==(const Finding&, const Finding&) = default;
 };
 

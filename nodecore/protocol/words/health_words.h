@@ -129,11 +129,12 @@ inline constexpr auto wordsOf<FindingCode> = std::to_array<Word<FindingCode>>({
     {FindingCode::Unknown, QLatin1StringView("unknown")},
 });
 
-// An operator may have good reasons for what these findings say, and can dismiss them.
+// An operator may have good reasons for what these findings say, and can dismiss them unless they are
+// critical.
 inline constexpr std::array dismissibleFindings{
-    FindingCode::RedisPortClosed,  FindingCode::AvroPortClosed,    FindingCode::NoBackups,
-    FindingCode::Unsupervised,     FindingCode::UpgradeUnfinished, FindingCode::NoAlerts,
-    FindingCode::AuthorityUnsaved, FindingCode::BackupsOnOneServer};
+    FindingCode::PortClosed, FindingCode::RedisPortClosed,  FindingCode::AvroPortClosed,
+    FindingCode::NoBackups,  FindingCode::Unsupervised,     FindingCode::UpgradeUnfinished,
+    FindingCode::NoAlerts,   FindingCode::AuthorityUnsaved, FindingCode::BackupsOnOneServer};
 
 enum class RemedyAction : std::uint8_t {
     None, // only a person can help; see Remedy::advice

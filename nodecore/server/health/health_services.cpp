@@ -2,6 +2,7 @@
 #include "nodecore/server/health/health_services.h"
 
 #include "nodecore/engine/node/node.h"
+#include "nodecore/io/stream/address.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/server/access/access_control.h"
 #include "nodecore/server/alerts/alert_routes.h"
@@ -41,9 +42,23 @@ void showFindings(const FindingPorts& ports, ApiRequest& request, const HttpRepl
         ports.monitor.refresh(send);
 }
 
-void showReport(const FindingPorts& ports, ApiRequest&, const HttpReply& reply)
+// A single refusal would tell a reader whether a user exists.
+void showReport(const FindingPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    ports.reporter.report([reply](const NodeReport& report) { sendObject(reply, toJson(report)); });
+    const bool showsLogins = request.principal->rights.permits(Permission::Operate);
+    ports.reporter.report([reply, showsLogins](NodeReport report) {
+        if (!showsLogins)
+            report.refusedLogins.clear();
+        sendObject(reply, toJson(report));
+    });
+}
+
+QString localAddressOf(const HttpServer& http)
+{
+    HostPort address = HostPort::parse(http.listeningAddress()).value_or(HostPort());
+    if (const QHostAddress host(address.host); host == QHostAddress::AnyIPv4 || host == QHostAddress::AnyIPv6)
+        address.host = u"127.0.0.1"_s;
+    return address.toString();
 }
 
 template <bool isDismissed>
@@ -82,7 +97,9 @@ QByteArray findingLabel(const char* name, QString value)
 
 HealthServices::HealthServices(Ports ports)
     : m_ports(std::move(ports))
-    , m_prober(m_ports.node.status(), m_ports.tls, m_certificateWorker)
+    , m_prober(
+          m_ports.node.status(), [this] { return localAddressOf(m_ports.http); }, m_ports.tls,
+          m_certificateWorker)
     , m_probeAnswers({.node = m_ports.node, .store = m_ports.store, .otherPorts = m_ports.otherPorts})
     , m_reporter({.node = m_ports.node.status(),
                   .clock = m_ports.clock,

@@ -103,6 +103,7 @@ void NodeReporter::report(std::function<void(const NodeReport&)> done)
         return;
     }
     m_isLooking = true;
+    m_lookEnds.setRemainingTime(std::chrono::seconds(30));
     const auto disk = std::make_shared<Disk>();
     m_ports.worker.run(
         [disk, folder = m_ports.dataFolder, name = m_ports.node.config().name] {
@@ -168,7 +169,7 @@ NodeReport NodeReporter::current() const
         .isFragile = !availability.critical.isEmpty(),
         .requests = now.requests - before.requests,
         .failures = now.failures - before.failures,
-        .diskBytes = m_disk.bytes,
+        .diskBytes = m_isLooking && m_lookEnds.hasExpired() ? 0 : m_disk.bytes,
         .freeBytes = m_disk.freeBytes,
         .storedBytes = m_disk.storedBytes,
         .damage = stats.storage.damage,

@@ -5,6 +5,8 @@
 #include "nodecore/protocol/health/node_report.h"
 #include "nodecore/protocol/words/security.h"
 
+#include <QDeadlineTimer>
+
 #include <deque>
 #include <functional>
 
@@ -62,6 +64,7 @@ private:
     Ports m_ports;
     Disk m_disk;
     bool m_isLooking = false;
+    QDeadlineTimer m_lookEnds;   // afterwards, what the last look has found is too old
     std::deque<Counts> m_rounds; // at their beginnings, the oldest first
 };
 

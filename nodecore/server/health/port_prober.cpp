@@ -8,6 +8,7 @@
 #include "nodecore/protocol/health/health_json.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
+#include "nodecore/server/health/probe_answers.h"
 
 #include <algorithm>
 
@@ -50,8 +51,10 @@ std::vector<Member> membersToProbe(const MembersView& view)
     return targets;
 }
 
-PortProber::PortProber(const ClusterSight& cluster, std::optional<TlsFiles> tls, Worker& worker)
+PortProber::PortProber(const ClusterSight& cluster, std::function<QString()> ownAddress,
+                       std::optional<TlsFiles> tls, Worker& worker)
     : m_cluster(cluster)
+    , m_ownAddress(std::move(ownAddress))
     , m_tls(std::move(tls))
     , m_worker(worker)
 {
@@ -69,7 +72,8 @@ void PortProber::probeAfter(std::chrono::milliseconds age)
         return !std::ranges::contains(targets, name.first, &Member::name);
     });
     for (const Member& target : targets) {
-        if (!begin({target.name, client_port::http}, target.httpAddress))
+        if (!begin({target.name, client_port::http},
+                   target.id == m_cluster.id() ? m_ownAddress() : target.httpAddress))
             continue;
         if (!m_tls) {
             probeHttp(target.name, SharedCredentials());
@@ -113,35 +117,55 @@ bool PortProber::begin(const PortName& name, const QString& address)
     return !std::exchange(port.isOutstanding, true);
 }
 
-// The answer names the node's other ports.
 void PortProber::probeHttp(const QString& node, const Result<SharedCredentials>& credentials)
 {
     const PortName name(node, client_port::http);
     if (!credentials || !m_ports.contains(name)) // this node's own files say nothing about the member's port
         return forget([&node](const PortName& each) { return each.first == node; });
+    QByteArrayList reached;
+    for (const auto& [each, port] : m_ports) {
+        if (each.first == node && port.latest.hasPassed)
+            reached.append(each.second.toLower().toLatin1());
+    }
     auto* connection = new NodeConnection(urlOf(name), this);
-    const auto done = [this, name, connection, credentials = *credentials](const NodeResult& result) {
-        connection->deleteLater();
-        const QJsonObject answer = result ? documentFrom(result->body).object() : QJsonObject();
-        for (const QLatin1StringView port : {client_port::redis, client_port::avro}) {
-            const PortName other(name.first, port);
-            const QJsonValue told = answer[other.second.toLower()];
-            if (!told.isObject() || !m_ports.contains(name)) {
-                m_ports.erase(other);
-            } else if (begin(other, health_json::text(told["address"_L1]))) {
-                m_ports.at(other).hasClients = told["in_use"_L1].toBool();
-                probeOther(other, credentials);
-            }
+    connection->send({.method = "GET",
+                      .target = route::probe.data(),
+                      .headers = {{ProbeAnswers::reachedField, reached.join(' ')}},
+                      .body = {}},
+                     *credentials, probeTimeout,
+                     [this, node, connection, used = *credentials](const NodeResult& result) {
+                         connection->deleteLater();
+                         takeHttp(node, result, used);
+                     });
+}
+
+// The answer names the node's other ports.
+void PortProber::takeHttp(const QString& node, const NodeResult& result, const SharedCredentials& credentials)
+{
+    const PortName name(node, client_port::http);
+    const QJsonObject answer = result ? documentFrom(result->body).object() : QJsonObject();
+    for (const QLatin1StringView kind : {client_port::redis, client_port::avro}) {
+        const PortName other(node, kind);
+        const QJsonValue told = answer[other.second.toLower()];
+        if (!told.isObject() || !m_ports.contains(name)) {
+            m_ports.erase(other);
+        } else if (begin(other, health_json::text(told["address"_L1]))) {
+            Port& port = m_ports.at(other);
+            port.hasClients = told["in_use"_L1].toBool();
+            port.latest.hasEverPassed |= told["reached"_L1].toBool();
+            probeOther(other, credentials);
         }
-        if (!result)
-            take(name, result.error());
-        else if (result->status >= 500)
-            take(name, failureOfRequest(health_json::text(answer[field::message])));
-        else
-            take(name, {}); // also 404, from a node that has not been upgraded
-    };
-    connection->send({.method = "GET", .target = route::probe.data(), .headers = {}, .body = {}},
-                     *credentials, probeTimeout, done);
+    }
+    const bool isOfNode = answer.contains(field::error);
+    const bool isOfOlderNode = isOfNode && result->status == 404;
+    if (!result)
+        take(name, result.error());
+    else if (answer[field::node].toString() == node || isOfOlderNode)
+        take(name, {});
+    else if (isOfNode)
+        take(name, failureOfRequest(health_json::text(answer[field::message])));
+    else
+        take(name, NodeFailure{.detail = u"another program answers there"_s});
 }
 
 void PortProber::probeOther(const PortName& name, const SharedCredentials& credentials)
@@ -175,8 +199,10 @@ void PortProber::probeOther(const PortName& name, const SharedCredentials& crede
 
 void PortProber::take(const PortName& name, const std::optional<NodeFailure>& failure)
 {
-    // Certificates have findings of their own.
-    if (!m_ports.contains(name) || (failure && failure->tls != TlsProblem::None))
+    // The members' certificates have findings of their own.
+    const bool isOfCertificate = failure && (failure->tls == TlsProblem::NodeCertificate ||
+                                             failure->tls == TlsProblem::ClientCertificate);
+    if (!m_ports.contains(name) || isOfCertificate)
         return forget([&name](const PortName& each) { return each == name; });
     Port& port = m_ports.at(name);
     if (!failure)

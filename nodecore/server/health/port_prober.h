@@ -24,8 +24,10 @@ std::vector<Member> membersToProbe(const MembersView& view);
 
 class PortProber : public QObject {
 public:
-    // cluster must outlive the prober. worker: reads the certificates; its calls must end with the prober.
-    PortProber(const ClusterSight& cluster, std::optional<TlsFiles> tls, Worker& worker);
+    // cluster must outlive the prober. ownAddress: where this node listens for HTTP, because its advertised
+    // address may work only from outside. worker: reads the certificates; its calls must end with the prober.
+    PortProber(const ClusterSight& cluster, std::function<QString()> ownAddress, std::optional<TlsFiles> tls,
+               Worker& worker);
 
     // Begins a round, unless the last one has begun less than `age` ago.
     void probeAfter(std::chrono::milliseconds age);
@@ -44,6 +46,7 @@ private:
 
     bool begin(const PortName& name, const QString& address);
     void probeHttp(const QString& node, const Result<SharedCredentials>& credentials);
+    void takeHttp(const QString& node, const NodeResult& result, const SharedCredentials& credentials);
     void probeOther(const PortName& name, const SharedCredentials& credentials);
     void take(const PortName& name, const std::optional<NodeFailure>& failure);
     void forget(const std::function<bool(const PortName&)>& condition);
@@ -52,6 +55,7 @@ private:
     void endWaits();
 
     const ClusterSight& m_cluster;
+    std::function<QString()> m_ownAddress;
     std::optional<TlsFiles> m_tls;
     Worker& m_worker;
     std::map<PortName, Port> m_ports;

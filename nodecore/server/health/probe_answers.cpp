@@ -4,6 +4,7 @@
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/node/node.h"
 #include "nodecore/protocol/route.h"
+#include "nodecore/protocol/words/field.h"
 #include "nodecore/server/access/after_engine.h"
 
 #include <QJsonDocument>
@@ -29,15 +30,31 @@ Route ProbeAnswers::route()
 {
     return {.path = route::probe.data(),
             .permission = Permission::Read,
-            .handler = [this](ApiRequest&, const HttpReply& reply) { answer(reply); }};
+            .handler = [this](ApiRequest& request, const HttpReply& reply) { answer(request.http, reply); }};
 }
 
-void ProbeAnswers::answer(const HttpReply& reply)
+QJsonObject ProbeAnswers::description() const
 {
+    QJsonObject all = m_ports.otherPorts();
+    for (auto port = all.begin(); port != all.end(); ++port) {
+        QJsonObject described = port->toObject();
+        described.insert("reached"_L1, m_reached.contains(port.key()));
+        *port = described;
+    }
+    all.insert(field::node, m_ports.node.config().name);
+    return all;
+}
+
+void ProbeAnswers::answer(const HttpRequest& request, const HttpReply& reply)
+{
+    for (const QString& port : m_ports.otherPorts().keys()) {
+        if (request.field(reachedField).value_or(QByteArrayView()).contains(port.toLatin1()))
+            m_reached.insert(port);
+    }
     m_probedUntil.setRemainingTime(twoProbeRounds);
     const auto end = [this, reply](const Result<void>& outcome) {
         if (outcome)
-            reply.send({.body = QJsonDocument(m_ports.otherPorts()).toJson(QJsonDocument::Compact)});
+            reply.send({.body = QJsonDocument(description()).toJson(QJsonDocument::Compact)});
         else
             reply.fail(outcome.error());
     };

@@ -9,6 +9,7 @@
 
 #include <QDeadlineTimer>
 #include <QJsonObject>
+#include <QSet>
 
 namespace ringmaster {
 
@@ -17,6 +18,11 @@ class Store;
 
 class ProbeAnswers : public QObject {
 public:
+    // The request's field that names the ports which the prober's last round has reached. The node keeps that
+    // for later probers, which could otherwise not tell a firewall that has closed from one that never
+    // admitted members.
+    static constexpr const char* reachedField = "X-Ring-Reached";
+
     // All must outlive this object.
     struct Ports {
         Node& node;
@@ -34,9 +40,11 @@ public:
     void commit(const std::function<void(const Result<void>&)>& done = {});
 
 private:
-    void answer(const HttpReply& reply);
+    void answer(const HttpRequest& request, const HttpReply& reply);
+    QJsonObject description() const;
 
     Ports m_ports;
+    QSet<QString> m_reached;
     QDeadlineTimer m_probedUntil;
     QDeadlineTimer m_nextCommit;
     std::optional<QDeadlineTimer> m_commitDeadline; // while a commit runs

@@ -2,38 +2,68 @@
 """Health says what a client gets, also where the quorums are whole."""
 
 import base64
+import contextlib
 import json
+import select
 import socket
+import socketserver
 import ssl
+import threading
 import unittest
 
-from usage import Usage, found, settle, wait_for
+from usage import Usage, found, wait_for
+
+
+class Gate(socketserver.ThreadingTCPServer):
+    """Forwards a port. As with a firewall, established connections outlive its closing."""
+    daemon_threads = True
+    block_on_close = False
+
+    def __init__(self, host, target):
+        super().__init__((host, 0), None)
+        self.target = target.split(":")
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def finish_request(self, request, client_address):
+        with contextlib.suppress(OSError), socket.create_connection(self.target) as node:
+            other = {request: node, node: request}
+            while data := (end := select.select(other, [], [])[0][0]).recv(65536):
+                other[end].sendall(data)
+
+    def close(self):
+        self.shutdown()
+        self.server_close()
 
 
 class ClientHealth(Usage):
     def test_ports_that_no_client_reaches(self):
-        nodes = self.cluster()
+        nodes = [self.node_with_redis(name) for name in ("n1", "n2", "n3")]
+        gates = [Gate(self.box.host, node.http) for node in nodes]
+        for node, gate in zip(nodes, gates):
+            self.addCleanup(gate.close)
+            node.options += ["--advertise-http", f"{self.box.host}:{gate.server_address[1]}"]
+        found(nodes)
+        self.box.environment["RINGCTL_URL"] = nodes[0].url
         wait_for("all ports are probed", lambda: "ports" in nodes[0].api("findings")["in_order"])
         probes = [(each["node"], each["port"]) for node in nodes for each in node.api("report")["probes"]]
         self.assertCountEqual(probes, [(node.name, port) for node in nodes for port in ("HTTP", "Redis")])
         self.assertEqual([node.api("traces")["traces"] for node in nodes], [[], [], []])
 
-        def close_port(node):
-            node.stop()
-            node.options += ["--advertise-http", self.box.free_address()]
-            node.start(nodes)
-            settle(nodes)
-
-        close_port(nodes[1])
+        gates[1].close()
         self.await_findings(nodes[0], ("port_closed", "warning", ["n2"]))
         self.assertIn("warning: The HTTP port of n2 is closed", self.said(0, "status"))
-        close_port(nodes[0])
-        close_port(nodes[2])
+        gates[0].close()
+        gates[2].close()
         wait_for("clients are known to be out", lambda: nodes[0].api("findings")["verdict"] == "Clients cannot connect")
         for command, code in ("health", 2), ("status", 4):
             said = self.said(code, command)
             self.assertIn("Clients cannot connect", said)
             self.assertNotIn("Every key", said)
+
+    def test_a_lone_node_behind_a_translation_is_well(self):
+        node = self.serve("--advertise-http", self.box.free_address())
+        wait_for("its port is probed", lambda: "ports" in node.api("findings")["in_order"].lower())
+        self.await_findings(node)
 
     def test_a_disk_that_hangs_while_no_client_writes(self):
         node = self.serve("--enable-fault-injection")

@@ -57,8 +57,11 @@ public:
     PortProbe& probeOf(int number) { return report((number % 5) + 1).probes.first(); }
     void closePort(int number, qint64 failingMs = 5000)
     {
-        probeOf(number) = {
-            .node = node(number).name, .port = client_port::http, .isClosed = true, .failingMs = failingMs};
+        probeOf(number) = {.node = node(number).name,
+                           .port = client_port::http,
+                           .hasEverPassed = true,
+                           .isClosed = true,
+                           .failingMs = failingMs};
     }
     ManagedNode& node(int number) { return manager.nodes[number - 1]; }
 
