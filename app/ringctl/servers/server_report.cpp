@@ -203,6 +203,7 @@ ExitCode showServers(const Invocation& in)
     });
     Invocation asking = in;
     asking.folder = folder;
+    asking.shell = shell;
     asking.nodes = record->urls();
     std::ignore = useCredentials(asking, PasswordPrompt::Never); // a login that has expired is a finding
     const ClusterHealth health = awaitHealth(asking.nodes, view);

@@ -107,6 +107,7 @@ std::optional<ManagerFacts> managerFactsOf(const ManagerView& view)
     facts.isAuthoritySaved = view.isAuthoritySaved;
     facts.loginExpires = view.loginExpires;
     facts.isJobRunning = std::ranges::any_of(view.servers, &ServerStatus::isLocked);
+    facts.maintainedServer = record.unfinished ? record.unfinished->progress.server : QString();
     facts.unfinishedJob = record.unfinished ? titleOf(*record.unfinished) : QString();
     facts.isIncomplete = record.unfinished && record.unfinished->kind == JobKind::Create;
     return facts;

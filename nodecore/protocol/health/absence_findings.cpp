@@ -142,6 +142,15 @@ void Absences::explainProcesses()
         add({node}, {.code = FindingCode::NodePaused,
                      .title = u"%1 is paused"_s.arg(node),
                      .remedy = {.action = RemedyAction::ResumeNodes, .targets = {node}}});
+    const QStringList maintained = take([this](const ManagedNode& node) {
+        const bool isDown = node.state == State::Stopped || node.state == State::Ended;
+        return isDown && !node.server.isEmpty() &&
+               node.server == m_evidence.snapshot.manager.value_or(ManagerFacts()).maintainedServer;
+    });
+    add(maintained,
+        {.code = FindingCode::NodeDown,
+         .title = about(maintained, u"%1 is down for a maintenance"_s, u"%1 are down for a maintenance"_s),
+         .remedy = {.action = RemedyAction::Continue}});
     const QStringList down = take(
         [](const ManagedNode& node) { return node.state == State::Stopped || node.state == State::Ended; });
     const QStringList ended = m_evidence.membersWhere(

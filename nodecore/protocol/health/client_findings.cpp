@@ -84,13 +84,13 @@ QList<Finding> loginFindings(const Evidence& evidence)
              .subjects = run.user.isEmpty() ? QStringList() : QStringList{run.user},
              .since = evidence.snapshot.now.addMSecs(-run.lastingMs),
              .title = run.user.isEmpty() ? u"Clients are refused at their login"_s
-                                         : u"The logins of %1 are refused"_s.arg(run.user),
+                                         : u"The user %1 is refused"_s.arg(run.user),
              .effect = u"A client at %1 is refused, because %2."_s.arg(run.address, run.reason),
              .remedy = {
                  .advice =
                      run.isProven
                          ? u"Give the client a new one from \"ringctl token create %1\"."_s.arg(run.user)
-                         : u"If that client is yours, mend its credentials; otherwise block its address."_s}});
+                         : u"If that client is yours, mend its credentials or rights; otherwise block its address."_s}});
     }
     return findings;
 }

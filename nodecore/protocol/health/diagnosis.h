@@ -55,8 +55,9 @@ struct ManagerFacts {
     bool isAuthoritySaved = false; // as far as this machine knows
     QDateTime loginExpires = {};   // the certificate with which the manager signs in
     bool isJobRunning = false;
-    QString unfinishedJob = {}; // its title
-    bool isIncomplete = false;  // that job is the cluster's creation or rebuild
+    QString maintainedServer = {}; // whose turn in a maintenance has begun and not ended
+    QString unfinishedJob = {};    // its title
+    bool isIncomplete = false;     // that job is the cluster's creation or rebuild
 };
 
 struct HealthSnapshot {

@@ -4,6 +4,7 @@
 #include "nodecore/base/json_document.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/server/access/audit_log.h"
+#include "nodecore/server/access/login_watch.h"
 
 namespace ringmaster {
 
@@ -78,6 +79,8 @@ std::optional<Error> ClientKeys::refusalOf(QByteArrayView key, UserRole role) co
         return reservedKeyRefusal();
     if (m_client->rights.roleFor(key) >= role)
         return std::nullopt;
+    if (m_client->logins)
+        m_client->logins->noteMissingRights(*m_client);
     const char* const verb = role == UserRole::Reader ? "read" : "write";
     if (m_client->audit)
         m_client->audit->recordRefusal(*m_client,

@@ -28,9 +28,12 @@ void LoginWatch::noteRefusal(const RefusedLogins& refusal)
     ++run->refusals.count;
 }
 
-void LoginWatch::noteMissingCredentials(const QString& address)
+void LoginWatch::noteMissingRights(const Principal& client)
 {
-    noteRefusal({.user = {}, .reason = u"it shows no credentials"_s, .address = address});
+    noteRefusal({.user = client.name,
+                 .reason = client.name.isEmpty() ? u"it shows no credentials"_s
+                                                 : u"it lacks the rights for its keys"_s,
+                 .address = client.origin.address});
 }
 
 void LoginWatch::forgetEndedRuns()

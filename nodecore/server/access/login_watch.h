@@ -18,7 +18,8 @@ public:
 
     // Takes the user, the reason, the proof and the address, and does the counting.
     void noteRefusal(const RefusedLogins& refusal);
-    void noteMissingCredentials(const QString& address);
+    // For a request for keys that the client may not make.
+    void noteMissingRights(const Principal& client);
     // Returns where a connection writes the time of each use of a valid token.
     std::shared_ptr<WallTime> lastUseOf(AccessTokenId token);
 

@@ -2,6 +2,7 @@
 """The job "maintain" reboots three servers, while applications use the cluster and a receiver waits for alerts."""
 
 import contextlib
+import json
 import signal
 import subprocess
 import sys
@@ -85,6 +86,8 @@ class MaintenanceTest(OnServers):
         self.as_op("db3", "mkfifo gate; : >runs")
         interrupt_when("the command runs", lambda: self.as_op("db3", "cat runs") != "")
         self.wait_for("an alert names db3", lambda: "db3 does not answer" in "".join(self.alerts()))
+        self.assertIn("still runs there", self.spawn("cluster", "start", "n3").communicate()[1])
+        self.assertEqual(json.loads(self.spawn("health", "--json").communicate()[0])["findings"][0]["remedy"]["action"], "continue")
         self.as_op("db3", ": >gate")
         interrupt_when("db3 has rebooted", has_rebooted)
         self.job("continue")

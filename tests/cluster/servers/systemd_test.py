@@ -104,7 +104,9 @@ class SystemdTest(OnServers):
         self.as_op("db1", "rm .config/systemd/user/*.timer")
         self.assertIn("db1 has lost its timer", self.ringctl("cluster", "status"))
         self.job("start")
-        self.assertNotIn("lost its timer", self.ringctl("cluster", "status"))
+        status = self.ringctl("cluster", "status")
+        self.assertNotIn("lost its timer", status)
+        self.assertIn("notice: No alerts are set", status)  # only a node's report says so
 
     def a_bad_boot_loses_neither_node_nor_backup(self):
         """The power fails in a restart, the backup falls due meanwhile, and the disk is mounted late."""

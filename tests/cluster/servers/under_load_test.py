@@ -180,7 +180,7 @@ class UnderLoadTest(OnServers):
         self.hosts.wipe("db3")
         self.await_states(n2="serving", n3="missing", n5="serving")
         self.spawn("cluster", "start", "--yes").communicate()
-        self.assertIn("replace or retire n3", self.refusal("start", "n3"))
+        self.assertIn("does not hold n3", self.refusal("start", "n3"))
         self.assertEqual(self.as_op("db3", "find . -name '*.key'"), "")
         self.job("replace", "n3", "--on", "db3")
         self.await_serving("n2", "n5", "n6")

@@ -96,6 +96,9 @@ class ClientHealth(Usage):
                 ssl.create_default_context().wrap_socket(link, server_hostname=self.box.host)
         use({"Authorization": "Basic " + base64.b64encode(b"my-password:checkout").decode()})
         wait_for("the other refusals are reported", lambda: len(node.api("report")["refused_logins"]) == 3)
+        self.box.ctl("user", "add", "shop", "--role", "reader", "--no-password")
+        self.assertEqual(use({"Authorization": "Bearer " + self.box.ctl("token", "create", "shop").strip()}), {403})
+        wait_for("the missing right is found", lambda: "lacks the rights" in self.box.run("ringctl", "health").stdout)
         self.assertNotIn("my-password", json.dumps(node.api("report")))
 
     def test_a_wrong_option_is_unknown_and_a_dismissal_lasts(self):

@@ -41,6 +41,7 @@ start_keeper() { setsid /bin/sh "$folder/$1/run" keep </dev/null >/dev/null 2>&1
 # start_node NODE [first]
 start_node() {
     enter_for_node "$1"
+    ! is_locked maintenance.log || die "The command of a maintenance still runs there. \"ringctl cluster continue\" starts $1 after it."
     before=$(marked "$1/process")
     [ ! -L "$1/down" ] || { rm -f "$1/down" && sync "$1" 2>/dev/null; } # or a power cut would bring the mark back
     find_process "$1"

@@ -118,6 +118,13 @@ judge_node() {
     judge_mark "$at/build" && judge_folder "$folder/builds" && judge_build "$at/build"
 }
 
+# One cksum for all sealed files spares each look one for every file.
+is_as_sealed() (
+    set -f && IFS=';' && set --
+    for entry in ${sums#*;}; do set -- "$@" "${entry#* * }"; done
+    [ "${sums#*;}" = "$(cksum "$@" </dev/null 2>/dev/null | tr '\n' ';')" ]
+)
+
 judge_server() {
     flawed_node=- sums=
     if [ ! -x "$folder" ]; then
@@ -127,7 +134,7 @@ judge_server() {
     judge_folder "$folder"
     cd "$folder" || return
     [ ! -r cluster.sums ] || read -r sums <cluster.sums
-    [ "${sums%%;*}" = "$(marked cluster.revision)" ] || sums=
+    [ "${sums%%;*}" = "$(marked cluster.revision)" ] && ! is_as_sealed || sums=
     judge_mark "$folder/cluster.id" && { [ "$(marked cluster.id)" = "$cluster" ] || flaw altered cluster.id; }
     judge_mark "$folder/cluster.revision"
     case $(marked cluster.revision) in *[!0-9]*) flaw altered cluster.revision ;; esac

@@ -75,8 +75,9 @@ std::expected<PrincipalPtr, RespError> RespLogin::admit(Permission permission)
     const std::optional<AccessRefusal> refusal = client ? (*client)->refusalOf(permission) : client.error();
     if (!refusal)
         return *client;
-    if (client && (*client)->logins && (*client)->name.isEmpty())
-        (*client)->logins->noteMissingCredentials((*client)->origin.address);
+    const bool isForKeys = permission == Permission::ReadKeys || permission == Permission::WriteKeys;
+    if (client && (*client)->logins && isForKeys)
+        (*client)->logins->noteMissingRights(**client);
     const char* word = "TRYAGAIN";
     if (refusal->word == ErrorWord::Forbidden)
         word = "NOPERM";

@@ -37,8 +37,8 @@ std::optional<HttpRefusal> refusalOfClient(const HttpRequest& request, const Rou
     // Browsers and scanners ask for pages; only an application asks for keys.
     const bool isForKeys =
         route && (route->permission == Permission::ReadKeys || route->permission == Permission::WriteKeys);
-    if (client.logins && isForKeys && client.name.isEmpty())
-        client.logins->noteMissingCredentials(client.origin.address);
+    if (client.logins && isForKeys)
+        client.logins->noteMissingRights(client);
     if (client.audit && route && !client.name.isEmpty()) {
         const QJsonObject details{{"method"_L1, auditedText(request.method)},
                                   {"path"_L1, QLatin1StringView(route->path)}};

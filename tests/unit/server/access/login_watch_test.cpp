@@ -52,7 +52,7 @@ private Q_SLOTS:
         SteppedClock clock;
         LoginWatch watch(clock);
         for (; clock.passed < 200s; clock.passed += 50s)
-            watch.noteMissingCredentials(u"10.0.0.7"_s);
+            watch.noteMissingRights({});
         QCOMPARE(watch.refusals().size(), 1);
         QCOMPARE(watch.refusals().first().count, 4);
         QCOMPARE(watch.refusals().first().lastingMs, 150'000);
