@@ -56,7 +56,7 @@ own_timer() { sed -n "s/^timer='*\(ringmaster-[0-9a-f.]*backup\)'*\$/\1/p" "$fol
 # Prints the folder that keeps the account from reaching this path, or else the nearest one that exists.
 nearest_to() {
     until [ -e "$1" ]; do set -- "$(dirname "$1")"; done
-    echo "$1"
+    printf '%s\n' "$1"
 }
 
 # judge_unit FILE [TARGET]
