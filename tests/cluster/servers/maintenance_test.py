@@ -87,7 +87,8 @@ class MaintenanceTest(OnServers):
         interrupt_when("the command runs", lambda: self.as_op("db3", "cat runs") != "")
         self.wait_for("an alert names db3", lambda: "db3 does not answer" in "".join(self.alerts()))
         self.assertIn("still runs there", self.spawn("cluster", "start", "n3").communicate()[1])
-        self.assertEqual(json.loads(self.spawn("health", "--json").communicate()[0])["findings"][0]["remedy"]["action"], "continue")
+        first = json.loads(self.spawn("health", "--json").communicate()[0])["findings"][0]
+        self.assertEqual(first["remedy"]["action"], "continue")
         self.as_op("db3", ": >gate")
         interrupt_when("db3 has rebooted", has_rebooted)
         self.job("continue")
