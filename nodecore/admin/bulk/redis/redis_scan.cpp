@@ -2,6 +2,7 @@
 #include "nodecore/admin/bulk/redis/redis_scan.h"
 
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/kinds.h"
 
 #include <algorithm>
