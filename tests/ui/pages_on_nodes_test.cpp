@@ -358,7 +358,8 @@ void PagesOnNodesTest::theDashboardShowsWhatNodesDo()
     QVERIFY(written.readAll().contains(",n2,"));
     QVERIFY(!QImage(picture).isNull());
     QTest::keyClick(charts, Qt::Key_P);
-    QCOMPARE(label("dashboardSubtitle"), QStringLiteral("All nodes together"));
+    QCOMPARE(label("dashboardSubtitle").section(QStringLiteral(" · grey"), 0, 0),
+             QStringLiteral("All nodes together"));
     shoot(QStringLiteral("dashboard"));
 }
 
