@@ -120,7 +120,7 @@ class OpenApi(Usage):
         segment = f"stamp={self.ask('GET backup')['stamp']}&segment=0"
         for target in f"""keys keys?limit=1 changes?since=oldest members ring strict cluster/progress cluster/whatif?lose=n2
                 cluster/versions /health /metrics /openapi.json stats log traces?since_us=0 hints faults conflicts?limit=1
-                findings findings/history report
+                findings findings/history report probe
                 density tree?peer=n2 copies?peer=n2 tombstones largest hot store backup/hashes?{segment}
                 backup/sets?{segment}&holding=owned placement/{{key}}?preview=9 history/{{key}}""".split():
             self.ask(f"GET {target}")
@@ -139,6 +139,8 @@ class OpenApi(Usage):
         self.ask("POST store/accept-loss")
         nobody = f"http://{self.box.free_address()}/"
         self.ask("PUT alerts", {"webhook_url": nobody, "format": "slack", "name": "chat", "heartbeat_url": nobody})
+        for method in "PUT", "DELETE":
+            self.ask(f"{method} findings/dismissed/{{code}}", code="no_alerts")
         for request in "POST alerts/test", "PUT alerts/quiet?ttl_s=900", "GET alerts", "DELETE alerts/quiet":
             self.ask(request)
 
