@@ -11,7 +11,8 @@ if (isset($settings["ca"]))
                  "username" => $settings["username"], "password" => $settings["password"]];
 $sentinels = array_map(fn($node) => new Predis\Connection\Parameters(["host" => $node[0], "port" => $node[1]] + $options),
                        $settings["sentinels"]);
-$client = new Predis\Client($sentinels, ["replication" => "sentinel", "service" => "ringmaster", "parameters" => $options]);
+$connect = fn() => new Predis\Client($sentinels, ["replication" => "sentinel", "service" => "ringmaster", "parameters" => $options]);
+$client = $connect();
 
 for ($number = 0;; ++$number) {
     try {
@@ -20,5 +21,7 @@ for ($number = 0;; ++$number) {
             echo "served by $node[1]\n";
     } catch (Predis\PredisException $error) {
         echo $error->getMessage(), "\n";
+        if (str_contains($error->getMessage(), "No sentinel server available"))
+            $client = $connect();
     }
 }
