@@ -104,7 +104,6 @@ class RedisImport(Usage):
             link("SELECT", 2)
         theirs.pipeline([("SET", f"s*:{number}", number) for number in range(3000)])
         theirs.pipeline([("SET", "s*:ttl", "v", "EX", 1000), ("HSET", "s*:hash", "a", 1), ("SET", "set aside", "v")])
-        theirs("EXPIRE", "s*:hash", 36500 * DAY)
         node.write(b"s*:of database 0", b"v")
         source = [self.url + "/2", "--prefix", "s*:", "--literal"]
         self.assertEqual(self.report(0, *source)["imported"], 3002)

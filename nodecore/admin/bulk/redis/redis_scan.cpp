@@ -2,7 +2,6 @@
 #include "nodecore/admin/bulk/redis/redis_scan.h"
 
 #include "nodecore/engine/version/crdt/json.h"
-#include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/kinds.h"
 
 #include <algorithm>
@@ -188,9 +187,9 @@ void RedisScan::takeValue(const Sized& key, const RedisReply& value, const Redis
     WholeValue whole = valueOfWords(key.kind->type, value.words);
     if (whole.bytes.size() > m_options.maxValueBytes)
         return leaveOut(key.name, sentenceOfSize(m_options.maxValueBytes));
-    if (ttl.number() >= 0) // a longer TTL is cut, as on the Redis port
-        whole.ttl =
-            std::chrono::ceil<std::chrono::seconds>(std::clamp<Ttl>(Ttl(ttl.number()), Ttl(1), maxTtl));
+    if (ttl.number() >= 0)
+        whole.ttl = std::chrono::ceil<std::chrono::seconds>(
+            std::chrono::milliseconds(std::max<qint64>(ttl.number(), 1)));
     Record record{.key = key.name, .values = {}};
     record.append(whole);
     if (key.kind->type == crdt::Type::Map && m_options.fieldsMayExpire)
