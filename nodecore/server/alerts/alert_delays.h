@@ -7,7 +7,8 @@
 namespace ringmaster {
 
 struct AlertDelays {
-    // A restart takes less. Gaps that are shorter than endsAfter do not reset this time.
+    // A restart takes less. Gaps that are shorter than endsAfter do not reset this time. An open alert
+    // becomes critical after a third of it.
     std::chrono::seconds beginsAfter{45};
     std::chrono::seconds endsAfter{30};
 };

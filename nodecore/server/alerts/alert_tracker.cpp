@@ -11,6 +11,12 @@ namespace {
 constexpr Duration longestAlertRound = std::chrono::seconds(15);
 constexpr int endsBeforeFlapping = 2;
 
+// Slowly, so that an alert also worsens if its finding flaps.
+Duration faded(Duration worse, Duration elapsed)
+{
+    return std::max(worse - elapsed / 4, Duration{0});
+}
+
 bool hidesItsSubjects(const Finding& finding)
 {
     return finding.code == FindingCode::NodePaused || finding.code == FindingCode::NodeDown ||
@@ -121,20 +127,23 @@ std::optional<AlertTurn> AlertTracker::takePresence(Entry& entry, const Finding&
         return entry.isOpen ? std::optional(AlertTurn::Began) : std::nullopt;
     }
     const FindingSeverity announced = entry.alert.finding.severity;
+    const bool isWorse = finding.severity > announced;
+    entry.worse = isWorse ? entry.worse + elapsed : faded(entry.worse, elapsed);
+    if (isWorse && (entry.worse < Duration(m_delays.beginsAfter) / 3 || round.isMuted))
+        return std::nullopt;
     entry.alert.finding = finding;
-    if (finding.severity > announced && !round.isMuted)
-        return AlertTurn::Worsened;
-    entry.alert.finding.severity = announced;
-    return std::nullopt;
+    entry.alert.finding.severity = std::max(announced, finding.severity);
+    return isWorse ? std::optional(AlertTurn::Worsened) : std::nullopt;
 }
 
 std::optional<AlertTurn> AlertTracker::takeAbsence(Entry& entry, Duration elapsed) const
 {
     entry.absent += elapsed;
+    entry.worse = faded(entry.worse, elapsed);
     const bool flaps = entry.isOpen && entry.recentEnds >= endsBeforeFlapping;
     if (entry.absent < (flaps ? Duration(flapEndsAfter) : Duration(m_delays.endsAfter)))
         return std::nullopt;
-    entry.held = {};
+    entry.held = entry.worse = {};
     if (!entry.isOpen)
         return std::nullopt;
     entry.isOpen = false;

@@ -49,6 +49,7 @@ private:
         bool isConfirmed = true;
         Duration held{0};
         Duration absent{0};
+        Duration worse{0}; // than it was announced; better times take a little off
         int recentEnds = 0;
     };
     using Entries = std::map<std::pair<QString, QString>, Entry>; // by code and subject

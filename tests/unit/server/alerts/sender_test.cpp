@@ -197,6 +197,18 @@ private Q_SLOTS:
         QCOMPARE(rig.headlines(1min).size(), 1);
     }
 
+    void aMomentOfWorseNewsRaisesNoAlarm()
+    {
+        Rig rig;
+        Finding worse = dead({u"db4"_s});
+        worse.severity = FindingSeverity::Critical;
+        rig.run(1min, {dead({u"db4"_s})});
+        for (int moment = 0; moment < 3; ++moment)
+            QCOMPARE(rig.run(10s, {worse}) + rig.run(1min, {dead({u"db4"_s})}), QByteArrayList());
+        QCOMPARE(rig.run(10s, {worse}) + rig.run(10s, {dead({u"db4"_s})}), QByteArrayList());
+        QCOMPARE(rig.headlines(10s, {worse}), {u"Critical in shop: db4 dead"_s});
+    }
+
     void worseNewsEndsNothing()
     {
         Rig rig;
@@ -406,6 +418,7 @@ private Q_SLOTS:
         QCOMPARE(entriesIn(bodies.last(), rig.wallTime().addSecs(900 + 200)), {u"server_down db4 warning"_s});
         Finding worse = dead({u"db4"_s});
         worse.severity = FindingSeverity::Critical;
+        rig.run(10s, {worse});
         const QDateTime time = rig.wallTime();
         QCOMPARE(entriesIn(rig.run(5s, {worse}).value(0), time),
                  (QStringList{u"server_down db4 warning ended"_s, u"server_down db4 critical"_s}));
