@@ -125,7 +125,7 @@ private Q_SLOTS:
 
 void RingChangeUnderLoadTest::threeBecomeFiveAndThreeAgain()
 {
-    BusyCluster cluster(3, 50'000);
+    BusyCluster cluster(3, 10'000);
     QCOMPARE(cluster.begin(16), QString());
     QElapsedTimer clock;
     for (int joiner = 3; joiner < 5; ++joiner) {

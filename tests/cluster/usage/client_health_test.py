@@ -44,9 +44,10 @@ class ClientHealth(Usage):
             node.options += ["--advertise-http", f"{self.box.host}:{gate.server_address[1]}"]
         found(nodes)
         self.box.environment["RINGCTL_URL"] = nodes[0].url
-        wait_for("all ports are probed", lambda: "ports" in nodes[0].api("findings")["in_order"])
-        probes = [(each["node"], each["port"]) for node in nodes for each in node.api("report")["probes"]]
-        self.assertCountEqual(probes, [(node.name, port) for node in nodes for port in ("HTTP", "Redis")])
+        wait_for("each port is probed by one node", lambda: sorted(
+            (each["node"], each["port"]) for node in nodes for each in node.api("report")["probes"]
+        ) == [(node.name, port) for node in nodes for port in ("HTTP", "Redis")])
+        wait_for("all ports are in order", lambda: "ports" in nodes[0].api("findings")["in_order"])
         self.assertEqual([node.api("traces")["traces"] for node in nodes], [[], [], []])
 
         gates[1].close()
