@@ -114,6 +114,16 @@ class RedisPort(Usage):
                        "for _, t in pairs(_G) do if t == math then t.pi = 3 end end", "rawget(_G, 'math').pi = 3"):
             self.assertIn("Attempt to modify a readonly table", client("EVAL", script, 0), script)
 
+    def test_a_script_leaves_nothing_to_the_next_one(self):
+        client = self.clients(self.cluster("--replicas", 1, size=1))[0]
+        count = "local n = (ARGV.n or 0) + 1 ARGV.n = n return {n, #ARGV}"
+        self.assertEqual([client("EVAL", count, 0, *"ab"[:size]) for size in (2, 1, 0)], [[1, 2], [1, 1], [1, 0]])
+        # Lua holds each string once, so a known one needs no memory.
+        is_new = ("collectgarbage('stop') local text = 'x' .. ARGV[1] .. ARGV[2] local before = collectgarbage('count') "
+                  "text = ARGV[1] .. ARGV[2] return collectgarbage('count') > before")
+        client("EVAL", "collectgarbage('stop')", 0, "secret")
+        self.assertEqual(client("EVAL", is_new, 0, "sec", "ret"), 1)
+
     def test_a_seed_belongs_to_its_script(self):
         client = self.clients(self.cluster("--replicas", 1, size=1))[0]
         draw = "return {math.random(1e9), math.random(-5, 5), math.random() * 1e9}"

@@ -12,6 +12,7 @@
 #include <cmath>
 #include <cstdlib>
 #include <numeric>
+#include <utility>
 
 namespace ringmaster {
 
@@ -143,8 +144,9 @@ void openLibraries(lua_State* lua)
 
 } // namespace
 
-LuaSandbox::LuaSandbox()
-    : m_lua(lua_newstate(allocate, this))
+LuaSandbox::LuaSandbox(void (*prepare)(lua_State*))
+    : m_prepare(prepare)
+    , m_lua(lua_newstate(allocate, this))
 {}
 
 LuaSandbox::~LuaSandbox()
@@ -156,7 +158,7 @@ LuaSandbox::~LuaSandbox()
 void* LuaSandbox::allocate(void* sandbox, void* block, size_t oldSize, size_t newSize)
 {
     auto& self = *static_cast<LuaSandbox*>(sandbox);
-    if (newSize > maxBytes - (self.m_bytes - oldSize)) {
+    if (newSize > self.m_mostBytes - (self.m_bytes - oldSize)) {
         self.m_hasExceededLimit = true;
         return nullptr;
     }
@@ -181,29 +183,49 @@ void LuaSandbox::checkLimits(lua_State* lua, lua_Debug*)
     lua_error(lua);
 }
 
+void LuaSandbox::begin()
+{
+    constexpr int instructionsPerCheck = 64;
+    if (m_prepare != nullptr) {
+        openLibraries(m_lua);
+        std::exchange(m_prepare, nullptr)(m_lua);
+    }
+    seedByChance(m_lua);
+    lua_sethook(m_lua, checkLimits, LUA_MASKCOUNT | LUA_MASKCALL, instructionsPerCheck);
+}
+
 bool LuaSandbox::run(const std::function<void(lua_State*)>& work)
 {
-    const auto protectedWork = [](lua_State* lua) {
-        constexpr int instructionsPerCheck = 64;
-        const auto* function = *static_cast<const std::function<void(lua_State*)>**>(lua_touserdata(lua, 1));
-        openLibraries(lua);
-        lua_sethook(lua, checkLimits, LUA_MASKCOUNT | LUA_MASKCALL, instructionsPerCheck);
-        (*function)(lua);
+    m_deadline = ProcessorDeadline(maxTime);
+    m_mostBytes = m_bytes + maxBytes;
+    std::function<void()> whole = [&] {
+        begin();
+        work(m_lua);
+    };
+    const auto callProtected = [](lua_State* lua) {
+        (*static_cast<std::function<void()>*>(lua_touserdata(lua, 1)))();
         return 0;
     };
-    const auto* function = &work;
-    return m_lua != nullptr && lua_cpcall(m_lua, protectedWork, static_cast<void*>(&function)) == 0;
+    return m_lua != nullptr && lua_cpcall(m_lua, callProtected, &whole) == 0;
 }
 
 // Bytecode begins with ESC. The parser does not anchor the chunk's name, so the collector must rest.
 bool LuaSandbox::load(lua_State* lua, const QByteArray& source)
 {
+    lua_getfield(lua, LUA_REGISTRYINDEX, "script");
+    if (lua_isfunction(lua, -1))
+        return true;
+    lua_pop(lua, 1);
     const QByteArray text = ' ' + source;
     lua_gc(lua, LUA_GCSTOP, 0);
     const int status =
         luaL_loadbuffer(lua, text.constData(), static_cast<size_t>(text.size()), "@user_script");
     lua_gc(lua, LUA_GCRESTART, 0);
-    return status == 0;
+    if (status != 0)
+        return false;
+    lua_pushvalue(lua, -1);
+    lua_setfield(lua, LUA_REGISTRYINDEX, "script");
+    return true;
 }
 
 QByteArrayView luaBytes(lua_State* lua, int index)

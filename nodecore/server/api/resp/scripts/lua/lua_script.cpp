@@ -5,9 +5,13 @@
 #include "nodecore/server/api/resp/scripts/lua/read_only_globals.h"
 #include "nodecore/server/api/resp/steps.h"
 
+#include <QCache>
+#include <QScopedValueRollback>
+
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -24,10 +28,7 @@ struct ScriptState {
     int failedLine = 0;
 };
 
-ScriptState& scriptStateOf(lua_State* lua)
-{
-    return *static_cast<ScriptState*>(lua_touserdata(lua, lua_upvalueindex(1)));
-}
+thread_local ScriptState* runningScript = nullptr;
 
 void pushTableWith(lua_State* lua, const char* field, QByteArrayView text)
 {
@@ -137,7 +138,7 @@ void runCommandOnStack(lua_State* lua, RespWriter& to)
         return to.error("ERR Wrong number of args calling Redis command from script");
     if (step.spec->apply == nullptr || step.spec->isScript)
         return to.error("ERR This Redis command is not allowed from script");
-    ScriptState& script = scriptStateOf(lua);
+    ScriptState& script = *runningScript;
     const auto isDeclared = [&script](const QByteArray& key) {
         return !script.call.keys.empty() && key == script.call.keys.front();
     };
@@ -211,17 +212,11 @@ int noteFailedLine(lua_State* lua)
     lua_Debug frame{};
     for (int level = 1; frame.currentline <= 0 && lua_getstack(lua, level, &frame) != 0; ++level)
         lua_getinfo(lua, "l", &frame);
-    scriptStateOf(lua).failedLine = frame.currentline;
+    runningScript->failedLine = frame.currentline;
     return 1;
 }
 
-void pushBound(lua_State* lua, lua_CFunction function, ScriptState& script)
-{
-    lua_pushlightuserdata(lua, &script);
-    lua_pushcclosure(lua, function, 1);
-}
-
-void defineGlobals(lua_State* lua, ScriptState& script)
+void defineGlobals(lua_State* lua)
 {
     static constexpr luaL_Reg functions[] = {{"call", redisCall},
                                              {"pcall", redisPcall},
@@ -231,14 +226,17 @@ void defineGlobals(lua_State* lua, ScriptState& script)
                                              {"replicate_commands", redisReplicateCommands}};
     lua_newtable(lua);
     for (const auto& [name, function] : functions) {
-        pushBound(lua, function, script);
+        lua_pushcfunction(lua, function);
         lua_setfield(lua, -2, name);
     }
     lua_setglobal(lua, "redis");
     lua_register(lua, "pcall", pcallWithText);
     makeGlobalsReadOnly(lua);
-    for (const auto& [name, words] :
-         {std::pair{"KEYS", script.call.keys}, std::pair{"ARGV", script.call.arguments}}) {
+}
+
+void defineArguments(lua_State* lua, const ScriptCall& call)
+{
+    for (const auto& [name, words] : {std::pair{"KEYS", call.keys}, std::pair{"ARGV", call.arguments}}) {
         lua_newtable(lua);
         for (int i = 0; const QByteArray& word : words) {
             pushBytes(lua, word);
@@ -266,16 +264,32 @@ QByteArray limitError(const LuaSandbox& sandbox)
     return "ERR the script" + what + ". It has written nothing";
 }
 
+// Each thread keeps the sandboxes of its latest scripts, because building one takes longer than most scripts.
+// Returns the error's line if the work has exceeded a limit.
+QByteArray runInSandboxOf(const QByteArray& source, const std::function<void(lua_State*)>& work)
+{
+    constexpr qsizetype keptBytes = qsizetype{4} * 1024 * 1024;
+    thread_local QCache<QByteArray, LuaSandbox> kept(keptBytes);
+    std::unique_ptr<LuaSandbox> sandbox(kept.take(source));
+    if (!sandbox)
+        sandbox = std::make_unique<LuaSandbox>(defineGlobals);
+    if (!sandbox->run(work) || sandbox->hasExceededLimit())
+        return limitError(*sandbox);
+    const qsizetype bytes = source.size() + static_cast<qsizetype>(sandbox->heldBytes());
+    kept.insert(source, sandbox.release(), bytes);
+    return {};
+}
+
 } // namespace
 
 void runScript(const ScriptCall& call, RespCell& cell, RespWriter& to)
 {
     ScriptState script{call, cell};
     RespWriter reply(to.version());
-    LuaSandbox sandbox;
-    const bool hasEnded = sandbox.run([&](lua_State* lua) {
-        defineGlobals(lua, script);
-        pushBound(lua, noteFailedLine, script);
+    const QScopedValueRollback running(runningScript, &script);
+    const QByteArray exceeded = runInSandboxOf(call.source, [&](lua_State* lua) {
+        defineArguments(lua, call);
+        lua_pushcfunction(lua, noteFailedLine);
         if (const QByteArray error = compile(lua, call.source); !error.isEmpty())
             return reply.error(error);
         if (lua_pcall(lua, 0, 1, -2) == 0)
@@ -284,8 +298,8 @@ void runScript(const ScriptCall& call, RespCell& cell, RespWriter& to)
         reply.error(error + " script: " + sha1Hex(call.source) +
                     ", on @user_script:" + QByteArray::number(script.failedLine) + '.');
     });
-    if (!hasEnded || sandbox.hasExceededLimit())
-        return to.error(limitError(sandbox));
+    if (!exceeded.isEmpty())
+        return to.error(exceeded);
     cell = std::move(script.cell);
     to.raw(reply.take());
 }
@@ -293,9 +307,8 @@ void runScript(const ScriptCall& call, RespCell& cell, RespWriter& to)
 QByteArray compileError(const QByteArray& source)
 {
     QByteArray error;
-    LuaSandbox sandbox;
-    const bool hasEnded = sandbox.run([&](lua_State* lua) { error = compile(lua, source); });
-    return hasEnded ? error : limitError(sandbox);
+    const QByteArray exceeded = runInSandboxOf(source, [&](lua_State* lua) { error = compile(lua, source); });
+    return exceeded.isEmpty() ? error : exceeded;
 }
 
 } // namespace ringmaster

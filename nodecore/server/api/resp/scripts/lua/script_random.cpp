@@ -56,13 +56,21 @@ void useOwnRandomNumbers(lua_State* lua)
 {
     lua_getglobal(lua, "math");
     auto* generator = new (lua_newuserdata(lua, sizeof(ScriptGenerator))) ScriptGenerator;
-    initstate_r(QRandomGenerator::global()->generate(), generator->state.data(), generator->state.size(),
-                &generator->data);
+    initstate_r(1, generator->state.data(), generator->state.size(), &generator->data);
     lua_pushvalue(lua, -1);
     lua_pushcclosure(lua, drawNumber, 1);
     lua_setfield(lua, -3, "random");
     lua_pushcclosure(lua, seedGenerator, 1);
     lua_setfield(lua, -2, "randomseed");
+    lua_pop(lua, 1);
+}
+
+void seedByChance(lua_State* lua)
+{
+    lua_getglobal(lua, "math");
+    lua_getfield(lua, -1, "randomseed");
+    lua_pushinteger(lua, static_cast<qint32>(QRandomGenerator::global()->generate()));
+    lua_call(lua, 1, 0);
     lua_pop(lua, 1);
 }
 
