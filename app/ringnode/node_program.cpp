@@ -220,6 +220,12 @@ void NodeProgram::watch()
     connect(m_host.get(), &NodeHost::serving, this, [this] {
         m_log.write({Severity::Info, "serving", {}, {{"http", m_host->httpAddress()}}});
     });
+    const auto shareCache = [this] {
+        m_store->setCacheBytes(
+            std::max(m_options.store.cacheBytes / m_host->nodesOnThisMachine(), m_options.leastCacheBytes));
+    };
+    shareCache();
+    connect(m_host.get(), &NodeHost::ringChanged, m_host.get(), shareCache, Qt::QueuedConnection);
     connect(m_host.get(), &NodeHost::removed, this, &NodeProgram::onRemoved);
     connect(m_host.get(), &NodeHost::storeRejected, this, &NodeProgram::followStoreVerdict,
             Qt::QueuedConnection);

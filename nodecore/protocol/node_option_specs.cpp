@@ -130,7 +130,7 @@ QList<OptionSpec> storageSpecs()
         {u"max-value-bytes"_s, u"BYTES"_s,
          u"largest value that clients may write (default 1048576; at most 16 MiB)"_s},
         {u"cache-mb"_s, u"MIB"_s,
-         u"memory for recently used records (default: a 32nd of the machine's memory, or an eighth of a container's, from 64 to 1024)"_s},
+         u"memory for recently used records (default: a 32nd of the machine's memory, or an eighth of a container's, at most 1024, shared by the cluster's nodes on this machine, and at least 64)"_s},
         {u"client-memory"_s, u"MIB"_s,
          u"memory for the buffered requests and answers of all clients (default 256); above it the node closes the slowest connections"_s},
         {u"transfer-limit"_s, u"MIB"_s,

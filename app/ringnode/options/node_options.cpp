@@ -264,12 +264,14 @@ void readAbsence(ValueReader& from, NodeOptions& to)
                                                   std::chrono::hours(24), seconds(1), std::chrono::days(365));
 }
 
-// A machine may run many nodes, and the system's file cache serves the misses of all.
+constexpr qint64 leastDefaultCacheMib = 64;
+
+// The system's file cache serves the misses.
 qint64 defaultCacheMib()
 {
     const MemoryLimits limits = memoryLimits();
     const qint64 bytes = std::min(limits.ofMachine / 32, limits.ofGroup.value_or(limits.ofMachine) / 8);
-    return std::clamp<qint64>(bytes / mib, 64, 1024);
+    return std::clamp<qint64>(bytes / mib, leastDefaultCacheMib, 1024);
 }
 
 void readStorage(ValueReader& from, NodeOptions& to)
@@ -278,6 +280,8 @@ void readStorage(ValueReader& from, NodeOptions& to)
     const bool isRelaxed = from.choice(QStringLiteral("durability"), words, 0) == 1;
     to.store.durability = isRelaxed ? Durability::Relaxed : Durability::Fsync;
     to.store.cacheBytes = from.number(QStringLiteral("cache-mb"), defaultCacheMib(), 0, maxCacheMib) * mib;
+    to.leastCacheBytes =
+        from.has(QStringLiteral("cache-mb")) ? to.store.cacheBytes : leastDefaultCacheMib * mib;
     to.host.changeLogBytes = from.size(QStringLiteral("change-log"), 0);
     to.host.node.maxValueBytes = from.number(QStringLiteral("max-value-bytes"), mib, 1, maxValueMib * mib);
     to.host.http.maxBodyBytes = to.host.node.maxValueBytes;

@@ -18,6 +18,8 @@ namespace ringmaster::cli {
 struct NodeOptions {
     NodeHostOptions host;
     SqliteStoreOptions store;
+    // The nodes of one machine share store.cacheBytes, but each gets at least this.
+    qsizetype leastCacheBytes = 0;
     bool rejoin = false;  // see --rejoin
     bool rebuild = false; // see --rebuild
     // Before the node drains, /health fails for this long.

@@ -146,6 +146,9 @@ qsizetype Memtable::roomFor(const Entry& entry) const
 
 void Memtable::trim()
 {
+    constexpr qsizetype shrinksBy = qsizetype{64} * 1024;
+    m_cacheBytes =
+        std::max(m_wantedCacheBytes, std::min(m_cacheBytes, m_cleanBytes + m_unfoldedBytes) - shrinksBy);
     // If every entry is used, the hand would go round the whole cache before it evicts one. But a fold adds
     // many entries at once, and the hand must then get past the used ones.
     constexpr qsizetype excessBytesPerChance = 32;

@@ -69,6 +69,8 @@ public:
     // cacheBytes: approximate limit for the size of clean entries. Unfolded entries take up to half of it,
     // but only from those that go first.
     explicit Memtable(qsizetype cacheBytes);
+    // The cache shrinks a little with each trim(), so that no call takes long.
+    void setCacheBytes(qsizetype bytes) { m_wantedCacheBytes = bytes; }
 
     Entry* find(Area area, const QByteArray& name);
     void prefetch(std::span<const Prefetcher::Object> objects) const;
@@ -134,6 +136,7 @@ private:
     qsizetype m_cleanBytes = 0;
     qsizetype m_unfoldedBytes = 0;
     qsizetype m_cacheBytes;
+    qsizetype m_wantedCacheBytes = m_cacheBytes;
     std::function<void(QByteArrayView)> m_onVoteFolded;
 };
 

@@ -45,6 +45,8 @@ public:
     // the destructor may be called.
     void close();
 
+    void setCacheBytes(qsizetype bytes) { m_memtable.setCacheBytes(bytes); }
+
     // What is in segments now.
     std::shared_ptr<const segments::Manifest> manifest() const { return m_reader->manifest()->current(); }
 

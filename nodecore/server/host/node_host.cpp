@@ -417,6 +417,8 @@ void NodeHost::Impl::happened(const NodeEvent& event)
 {
     if (http)
         http->announce(event);
+    if (host != nullptr && std::holds_alternative<RingChanged>(event))
+        Q_EMIT host->ringChanged();
     if (discovery && std::holds_alternative<MembersChanged>(event))
         discovery->nodeChanged();
     if (const auto* damaged = std::get_if<StoreDamaged>(&event))
@@ -537,6 +539,21 @@ QString NodeHost::avroAddress() const
 QString NodeHost::redisAddress() const
 {
     return m_impl->redis ? m_impl->redis->server().listeningAddress() : QString();
+}
+
+int NodeHost::nodesOnThisMachine() const
+{
+    const auto machineOf = [](const QString& address) {
+        const QString host = HostPort::parse(address).value_or(HostPort{}).host;
+        return isLoopbackHost(host) ? QString() : host;
+    };
+    const MembersView all = node().status().members();
+    const QString own = machineOf(node().config().peerAddress);
+    const auto isNeighbour = [&](const MemberView& view) {
+        return view.member.id != all.self && !view.member.tokens.empty() &&
+               machineOf(view.member.peerAddress) == own;
+    };
+    return 1 + static_cast<int>(std::ranges::count_if(all.members, isNeighbour));
 }
 
 int NodeHost::linkCount() const

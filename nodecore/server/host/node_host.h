@@ -100,10 +100,14 @@ public:
     QString avroAddress() const;  // empty if Avro is disabled
     QString redisAddress() const; // empty if the Redis protocol is disabled
     int linkCount() const;
+    // The members of the ring that announce this node's host, including this node.
+    int nodesOnThisMachine() const;
 
 Q_SIGNALS:
     // The node serves for the first time.
     void serving();
+    // The ring has changed. Emitted during the node's work, so connect to it with a queue.
+    void ringChanged();
     // The cluster has removed this node permanently, so it will not serve again.
     void removed();
     // Node::storeVerdict() is no longer Keep. Emitted once.

@@ -71,6 +71,20 @@ private Q_SLOTS:
         QVERIFY(table.find(1, "read") && !table.find(1, "unread"));
     }
 
+    void aLowerLimitIsReachedInSmallSteps()
+    {
+        constexpr qsizetype limit = 100'000;
+        Memtable table(plenty);
+        for (int i = 0; i < 1000; ++i)
+            table.addClean(1, QByteArray::number(i), valueOf(QByteArray(1000, 'v')));
+        table.setCacheBytes(limit);
+        table.trim();
+        QCOMPARE_GT(table.cleanBytes(), 10 * limit);
+        for (int step = 0; step < 100; ++step)
+            table.trim();
+        QVERIFY(table.cleanBytes() <= limit && table.cleanBytes() > limit - 2000);
+    }
+
     void onlyCleanEntriesLeaveTheCache()
     {
         Memtable table(0);

@@ -59,6 +59,7 @@ private Q_SLOTS:
         for (const HostedNode* node : {&n1, &n2, &n3}) {
             QTRY_COMPARE(node->host->node().status().ring().nodes().size(), size_t{3});
             QTRY_COMPARE(node->host->linkCount(), 2);
+            QCOMPARE(node->host->nodesOnThisMachine(), 3);
         }
 
         bool isWritten = false;
