@@ -27,6 +27,8 @@ public:
 
     // Returns a time by which this node has held the stored set for the whole wait.
     MonoTime dueTime(const Key& key, QByteArrayView set) const;
+    // No tombstone that is stored from now on is due before this time.
+    MonoTime dueTimeOfNext() const { return m_clock.now() + m_wait; }
     // Number of tombstones that were written since the start.
     quint64 arrivals() const { return m_arrivals; }
 

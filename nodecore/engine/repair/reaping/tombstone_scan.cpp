@@ -34,11 +34,46 @@ TombstoneScan::TombstoneScan(Ports ports, Callbacks callbacks)
 
 void TombstoneScan::start()
 {
-    m_ports.timers.startAt(m_ports.clock.now() + restOfScan, [this] {
-        addToBudget(budgetPerRest);
-        m_isOffering = true;
-        m_stepSize.beginAfterRest(m_ports.ages.arrivals());
+    m_ports.timers.startAt(m_ports.clock.now() + restOfScan, [this] { endRest(); });
+}
+
+void TombstoneScan::endRest()
+{
+    const MonoTime now = m_ports.clock.now();
+    const bool leadsOtherSlots = std::exchange(m_leadership, leadership()) != leadership();
+    if (leadsOtherSlots) {
+        m_sleepsUntil = now;
+        m_firstDue = m_firstDue.transform([now](MonoTime) { return now; });
+    }
+    const quint64 hash = m_ports.store.totals().hash;
+    if (std::exchange(m_countedAt, hash) != hash || leadsOtherSlots)
+        countLedTombstones();
+    addToBudget(budgetPerRest);
+    m_isOffering = true;
+    m_stepSize.beginAfterRest(m_ports.ages.arrivals());
+    if (now < m_sleepsUntil)
+        start();
+    else
         stepWhenThereIsRoom();
+}
+
+// Changes with all that leadsCleanup() depends on.
+quint64 TombstoneScan::leadership() const
+{
+    quint64 digest = m_ports.peers.rings().digest();
+    for (const NodeId node : m_ports.peers.ring().nodes())
+        digest += m_ports.peers.takesValues(node) ? 0 : node.value;
+    return digest;
+}
+
+void TombstoneScan::countLedTombstones()
+{
+    m_led = 0;
+    if (heldTombstones() == 0)
+        return;
+    m_ports.store.forEachSlot([this](Slot slot, const SlotSummary& held) {
+        if (held.objects != held.live && leadsCleanup(slot, m_ports.peers))
+            m_led += held.objects - held.live;
     });
 }
 
@@ -89,6 +124,7 @@ bool TombstoneScan::step()
 {
     Store& store = m_ports.store;
     SlotScans left = nextScans();
+    m_firstDue = m_firstDue.value_or(m_ports.ages.dueTimeOfNext());
     const int first = heldTombstones() > 0 ? store.nextUsedSlot(m_next.slot.value) : slotCount;
     for (int at = first; at < slotCount; at = store.nextUsedSlot(at + 1)) {
         const Slot slot{static_cast<quint16>(at)};
@@ -100,6 +136,7 @@ bool TombstoneScan::step()
             return true;
         const Result<ObjectPage> page = store.scan(m_next, slot, left.maxRecords, left.maxBytes);
         if (!page) { // The next pass tries this slot again.
+            m_firstDue = m_ports.clock.now();
             --left.maxRecords;
             --m_budget;
             continue;
@@ -115,7 +152,7 @@ bool TombstoneScan::step()
         }
     }
     m_next = {};
-    m_all.endPass();
+    m_sleepsUntil = std::exchange(m_firstDue, std::nullopt).value_or(MonoTime());
     m_due.endPass();
     return false;
 }
@@ -130,8 +167,8 @@ void TombstoneScan::examine(const ObjectRecord& record)
 {
     bool isTaken = false;
     if (!record.live) {
-        m_all.found({});
         const MonoTime due = m_ports.ages.dueTime(record.key, record.bytes);
+        m_firstDue = std::min(m_firstDue.value_or(due), due);
         if (const MonoTime now = m_ports.clock.now(); due <= now) {
             m_due.found(now - due);
             isTaken = m_isOffering && m_callbacks.offer(record, due);
@@ -148,7 +185,7 @@ quint64 TombstoneScan::heldTombstones() const
 
 quint64 TombstoneScan::tombstones() const
 {
-    return std::min(m_all.backlog().items, heldTombstones());
+    return std::min(m_led, heldTombstones());
 }
 
 Backlog TombstoneScan::backlog() const

@@ -4,6 +4,7 @@
 //
 // The scan reads from a budget of records. Time adds a little to the budget, and each reaped tombstone adds
 // more. So the scan is cheap while it achieves nothing, and takes no rest while many records are due.
+// After a pass it sleeps until a tombstone can be due.
 #pragma once
 
 #include "nodecore/base/env/timers.h"
@@ -43,11 +44,14 @@ public:
     // Stops the offers until a rest has ended, because nothing can be reaped now.
     void onlyCountUntilRest() { m_isOffering = false; }
 
-    // Both are counted by the latest pass: all tombstones that this node leads, and the due ones.
+    // The tombstones that this node leads, as of the last rest; and the due ones, as of the latest pass.
     quint64 tombstones() const;
     Backlog backlog() const;
 
 private:
+    void endRest();
+    quint64 leadership() const;
+    void countLedTombstones();
     void addToBudget(qint64 records);
     void loadAndStep();
     void stepWhenThereIsRoom();
@@ -65,7 +69,11 @@ private:
     ObjectCursor m_next;
     qint64 m_budget = 0; // records; a step may overdraw it
     bool m_isOffering = true;
-    BacklogMeter m_all;
+    std::optional<MonoTime> m_firstDue; // of all tombstones, as far as the running pass knows
+    MonoTime m_sleepsUntil;
+    quint64 m_leadership = 0;
+    quint64 m_countedAt = 0; // the hash of the store
+    quint64 m_led = 0;
     BacklogMeter m_due;
 };
 

@@ -49,11 +49,13 @@ struct StoreWithLostSlots final : ForwardingStore {
     using ForwardingStore::ForwardingStore;
     Result<ObjectPage> scan(const ObjectCursor& from, Slot last, int maxRecords, qsizetype maxBytes) override
     {
+        ++scans;
         if (from.slot < firstReadable)
             return failure(ErrorCode::Damaged, QStringLiteral("a damaged block"));
         return ForwardingStore::scan(from, last, maxRecords, maxBytes);
     }
     Slot firstReadable;
+    int scans = 0;
 };
 
 } // namespace
@@ -64,6 +66,7 @@ private Q_SLOTS:
     void removesTombstoneHeldByAllMembers();
     void keepsValues();
     void passesOverUnreadableSlots();
+    void readsNothingUntilATombstoneCanBeDue();
     void waitsForUnreachableMember();
     void waitsForUndeliveredHint();
     void worksWithFullDisks();
@@ -124,6 +127,27 @@ void TombstoneReaperTest::passesOverUnreadableSlots()
     for (auto& store : stores)
         store->firstReadable = {};
     QVERIFY(cluster.runUntil([&] { return objectsEverywhere(cluster) == 0; }, 60s));
+}
+
+void TombstoneReaperTest::readsNothingUntilATombstoneCanBeDue()
+{
+    std::optional<StoreWithLostSlots> store;
+    VirtualClusterConfig config = reapingCluster(1);
+    config.node.replicas = 1;
+    config.node.reap = {100s, 1s};
+    VirtualCluster cluster(config);
+    cluster.setStoreLayer({[&store](int, Store& disk) -> Store& { return store.emplace(disk); }, [](int) {}});
+    QVERIFY(cluster.startAll());
+    cluster.runFor(10s);
+    for (const auto pause : {20s, 60s}) {
+        QVERIFY(writeAndDelete(cluster, 0, QByteArray::number(pause.count())));
+        store->scans = 0;
+        cluster.runFor(pause);
+        QCOMPARE(store->scans, 0);
+    }
+    QCOMPARE(cluster.node(0).status().stats().reaper.waiting, 2U);
+    for (const quint64 left : {1U, 0U})
+        QVERIFY(cluster.runUntil([&] { return objectsEverywhere(cluster) == left; }, 25s));
 }
 
 void TombstoneReaperTest::waitsForUnreachableMember()
