@@ -94,7 +94,7 @@ void Expirer::step()
     if (taken > 0 && m_passEnd < ExpiryIndex::dueTimeAt(page->places[taken - 1]))
         m_place.clear();
     if (page->keys.empty() && !m_place.isEmpty())
-        return schedule(pauseAfterDeletes); // the page had only removed entries
+        return schedule(pauseAfterDeletes); // the page had only removed or renewed entries
     ask();
 }
 

@@ -102,7 +102,7 @@ void Scrubber::rehearseStep(StoreReader& reader) const
     for (const ObjectRecord& record : page->records) {
         m_ports.rehearseIndex(reader, record);
         if (SiblingSet::hasExpiry(record.bytes))
-            ExpiryIndex::rehearseKey(reader, record.key);
+            ExpiryIndex::rehearseMend(reader, record.key);
     }
 }
 

@@ -2,6 +2,7 @@
 #include "nodecore/engine/storage/expiry_index.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace ringmaster {
 
@@ -56,6 +57,29 @@ bool ExpiryIndex::Entry::counts(const Sibling& version) const
     const auto renewal = renewals.find(version.dot);
     return due.contains(version.dot) &&
            version.renewal.stamp == (renewal == renewals.end() ? 0 : renewal->second);
+}
+
+std::optional<WallTime> ExpiryIndex::Entry::soleDue() const
+{
+    return due.size() == 1 ? std::optional(due.begin()->second) : std::nullopt;
+}
+
+QByteArray ExpiryIndex::Entry::encoded() const
+{
+    ByteWriter to;
+    to.u8(first ? 1 : 0);
+    if (first)
+        writeSortable(to, *first);
+    for (const auto& [dot, time] : due) {
+        to.u64(dot.actor.value);
+        to.varint(dot.counter);
+        writeSortable(to, time);
+        if (const auto renewal = renewals.find(dot); renewal != renewals.end()) {
+            to.u64(renewal->second);
+            to.varint(0);
+        }
+    }
+    return to.take();
 }
 
 ExpiryIndex::Entry ExpiryIndex::entryOf(StoreReader& reader, const Key& key)
@@ -113,36 +137,43 @@ ExpiryIndex::Entry ExpiryIndex::entryFor(const SiblingSet& set, const Entry& bef
 void ExpiryIndex::update(WriteBatch& batch, const Key& key, const SiblingSet& set, bool mayBeIndexed)
 {
     const Entry before = mayBeIndexed ? entryOf(m_store, key) : Entry();
-    const Entry after = entryFor(set, before);
+    Entry after = entryFor(set, before);
+    if (before.first && before.first < after.first && after.first == after.soleDue() &&
+        m_exactUpTo < nameByTime(*before.first, key))
+        after.first = before.first;
+    replace(batch, key, before, after);
+}
+
+void ExpiryIndex::mend(WriteBatch& batch, const Key& key, const SiblingSet& set)
+{
+    update(batch, key, set);
+    const std::optional<WallTime> first = entryOf(m_store, key).first;
+    const auto isByTime = [](const WriteBatch::SideChange& change) { return change.name.startsWith(byTime); };
+    if (first && std::ranges::none_of(batch.side, isByTime) &&
+        !m_store.side(SideTable::Expiry, nameByTime(*first, key)).value_or(std::nullopt))
+        schedule(batch, nameByTime(*first, key));
+}
+
+void ExpiryIndex::replace(WriteBatch& batch, const Key& key, const Entry& before, const Entry& after)
+{
     if (before.first && before.first != after.first)
         batch.remove(SideTable::Expiry, nameByTime(*before.first, key));
-    if (after.first) {
-        const QByteArray name = nameByTime(*after.first, key);
-        if (before.first != after.first || !m_store.side(SideTable::Expiry, name).value_or(std::nullopt)) {
-            batch.put(SideTable::Expiry, name, QByteArray(1, 0));
-            m_emptyUpTo = std::min(m_emptyUpTo, name.left(timeNameBytes));
-            if (m_onScheduled)
-                m_onScheduled();
-        }
-    }
+    if (after.first && before.first != after.first)
+        schedule(batch, nameByTime(*after.first, key));
     if (before == after)
         return;
     if (after.due.empty())
-        return batch.remove(SideTable::Expiry, nameByKey(key));
-    ByteWriter to;
-    to.u8(after.first ? 1 : 0);
-    if (after.first)
-        writeSortable(to, *after.first);
-    for (const auto& [dot, due] : after.due) {
-        to.u64(dot.actor.value);
-        to.varint(dot.counter);
-        writeSortable(to, due);
-        if (const auto renewal = after.renewals.find(dot); renewal != after.renewals.end()) {
-            to.u64(renewal->second);
-            to.varint(0);
-        }
-    }
-    batch.put(SideTable::Expiry, nameByKey(key), to.take());
+        batch.remove(SideTable::Expiry, nameByKey(key));
+    else
+        batch.put(SideTable::Expiry, nameByKey(key), after.encoded());
+}
+
+void ExpiryIndex::schedule(WriteBatch& batch, const QByteArray& place)
+{
+    batch.put(SideTable::Expiry, place, QByteArray(1, 0));
+    m_emptyUpTo = std::min(m_emptyUpTo, place.left(timeNameBytes));
+    if (m_onScheduled)
+        m_onScheduled();
 }
 
 std::vector<Dot> ExpiryIndex::dueValuesOf(const Key& key) const
@@ -187,7 +218,39 @@ Result<ExpiryIndex::Page> ExpiryIndex::dueKeys(const QByteArray& after, int most
     const QByteArray next = found->next.value_or(QByteArray());
     if (after <= m_emptyUpTo)
         noteEmptyUpTo(found->entries.empty() ? next : found->entries.front().name.left(timeNameBytes));
-    return duePartOf(*found);
+    const Page due = duePartOf(*found);
+    Page page = withoutRenewed(due);
+    if (after <= m_exactUpTo)
+        m_exactUpTo =
+            std::max({m_exactUpTo, due.next, due.places.empty() ? QByteArray() : due.places.back()});
+    return page;
+}
+
+// Moves the entries that update() has left at an earlier time.
+ExpiryIndex::Page ExpiryIndex::withoutRenewed(const Page& page)
+{
+    Page rest{.keys = {}, .places = {}, .next = page.next, .isEnd = page.isEnd};
+    WriteBatch batch;
+    for (size_t i = 0; i < page.keys.size(); ++i) {
+        const Entry before = m_exactUpTo < page.places[i] ? entryOf(m_store, page.keys[i]) : Entry();
+        if (before.first == timeIn(page.places[i]) && before.first < before.soleDue()) {
+            Entry after = before;
+            after.first = before.soleDue();
+            replace(batch, page.keys[i], before, after);
+            if (after.first >= m_clock.wallNow())
+                continue;
+        }
+        rest.keys.push_back(page.keys[i]);
+        rest.places.push_back(page.places[i]);
+    }
+    if (batch.side.empty())
+        return rest;
+    rest.isEnd = false;
+    m_store.write(std::move(batch), [this](const Result<void>& stored) {
+        if (!stored)
+            m_exactUpTo.clear();
+    });
+    return rest;
 }
 
 ExpiryIndex::Page ExpiryIndex::duePartOf(const SidePage& found) const
@@ -224,13 +287,23 @@ void ExpiryIndex::removeIfStale(WriteBatch& batch, const Key& key, const QByteAr
 
 void ExpiryIndex::rehearseKey(StoreReader& reader, const Key& key)
 {
+    std::ignore = reader.side(SideTable::Expiry, nameByKey(key));
+}
+
+void ExpiryIndex::rehearseMend(StoreReader& reader, const Key& key)
+{
     if (const std::optional<WallTime> first = entryOf(reader, key).first)
         (void)reader.side(SideTable::Expiry, nameByTime(*first, key));
 }
 
 std::vector<Key> ExpiryIndex::rehearseDueKeys(StoreReader& reader, const QByteArray& after, int most) const
 {
-    return duePartOf(entriesByTime(reader, after, most).value_or(SidePage())).keys;
+    Page page = duePartOf(entriesByTime(reader, after, most).value_or(SidePage()));
+    for (size_t i = 0; i < page.keys.size(); ++i) {
+        if (m_exactUpTo < page.places[i])
+            rehearseKey(reader, page.keys[i]);
+    }
+    return std::move(page.keys);
 }
 
 } // namespace ringmaster

@@ -12,6 +12,10 @@
 //
 // A renewal begins the count anew. In the first entry, (stamp, 0) then follows the value that it has renewed.
 //
+// If the only such value of a key becomes due later, its second entry stays at the earlier time, and
+// dueKeys() moves it when that has come. So a value that is renewed again and again changes only its first
+// entry.
+//
 // An entry that cannot be read counts as missing. Its values are then not due, until update() counts anew.
 #pragma once
 
@@ -43,6 +47,8 @@ public:
     // once per key and batch. A value that is in the index keeps its due time, unless counting anew gives an
     // earlier one because the clock was set back. mayBeIndexed: false saves a read.
     void update(WriteBatch& batch, const Key& key, const SiblingSet& set, bool mayBeIndexed = true);
+    // The same for an empty batch, and restores a second entry that damage has removed.
+    void mend(WriteBatch& batch, const Key& key, const SiblingSet& set);
 
     // Returns the dots of the key's values whose TTL is over, ascending.
     std::vector<Dot> dueValuesOf(const Key& key) const;
@@ -64,8 +70,9 @@ public:
     // Adds the removal of a place that dueKeys() has returned, if damage has left it behind.
     void removeIfStale(WriteBatch& batch, const Key& key, const QByteArray& place) const;
 
-    // Rehearsals; see Preloader. The second returns the keys that dueKeys() would.
+    // Rehearsals; see Preloader. The last returns the keys that dueKeys() may.
     static void rehearseKey(StoreReader& reader, const Key& key);
+    static void rehearseMend(StoreReader& reader, const Key& key);
     std::vector<Key> rehearseDueKeys(StoreReader& reader, const QByteArray& after, int most) const;
 
 private:
@@ -74,6 +81,8 @@ private:
         std::map<Dot, WallTime> due;
         std::map<Dot, Stamp> renewals; // from which due times were counted
         bool counts(const Sibling& version) const;
+        std::optional<WallTime> soleDue() const;
+        QByteArray encoded() const;
         friend bool operator==(const Entry&, const Entry&) = default;
     };
 
@@ -81,6 +90,9 @@ private:
     Result<SidePage> entriesByTime(StoreReader& reader, const QByteArray& after, int most) const;
     Page duePartOf(const SidePage& found) const;
     Entry entryFor(const SiblingSet& set, const Entry& before) const;
+    void replace(WriteBatch& batch, const Key& key, const Entry& before, const Entry& after);
+    void schedule(WriteBatch& batch, const QByteArray& place);
+    Page withoutRenewed(const Page& page);
     void noteEmptyUpTo(const QByteArray& name);
 
     Store& m_store;
@@ -88,6 +100,7 @@ private:
     std::function<void()> m_onScheduled;
     // All entries by time have later names. It saves the store from passing removed ones again and again.
     QByteArray m_emptyUpTo;
+    QByteArray m_exactUpTo; // the entries by time up to this name have their keys' true times
 };
 
 } // namespace ringmaster

@@ -88,7 +88,7 @@ void RecordMender::renewExpiries(const Key& key)
     if (!held || held->isDamaged)
         return;
     RecordBatch batch;
-    m_records.expiries.update(batch, key, held->set);
+    m_records.expiries.mend(batch, key, held->set);
     if (!batch.side.empty())
         m_records.commit(std::move(batch), [](const Result<void>&) {}); // refused: the next scrub repeats it
 }

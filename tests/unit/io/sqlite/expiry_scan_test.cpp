@@ -21,14 +21,17 @@ public:
         m_index.emplace(m_harness.store(), static_cast<const Clock&>(*this));
     }
     // No TTL: removes the key's entries.
-    void set(int number, Ttl ttl)
+    // Returns the number of rows that this changes.
+    size_t set(int number, Ttl ttl)
     {
         const Key key = Key::fromBytes(QByteArray::number(number)).value();
         SiblingSet set;
         set.write(key, {}, QByteArray("v"), ActorId{++m_writes}, m_now, 0, withTtl({}, ttl));
         WriteBatch batch;
         m_index->update(batch, key, set);
+        const size_t rows = batch.side.size();
         m_harness.store().write(std::move(batch), [](const Result<void>&) {});
+        return rows;
     }
     void moveClock(Ttl by) { m_now.msSinceEpoch += by.count(); }
     struct Pass {
@@ -92,6 +95,20 @@ private Q_SLOTS:
         const Index::Pass pass = index.pass(2000);
         QCOMPARE(pass.due.size(), 500);
         QCOMPARE(pass.pages, 1);
+    }
+
+    void aLaterExpiryChangesOneRowAndIsFoundOnTime()
+    {
+        Index index;
+        index.set(1, 5s);
+        for (int second = 0; second < 3; ++second) {
+            index.moveClock(1s);
+            QCOMPARE(index.set(1, 5s), 1U);
+        }
+        index.moveClock(5s);
+        QCOMPARE(index.pass().due, QSet<int>());
+        index.moveClock(1ms);
+        QCOMPARE(index.pass().due, QSet{1});
     }
 
     void eachPassFindsExactlyTheDueKeys()
