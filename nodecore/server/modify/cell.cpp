@@ -24,7 +24,7 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings)
         return cell;
     const Sibling& latest = shown->version;
     if (shown->type) {
-        cell.items.emplace(*shown->type, crdt::joinedState(siblings));
+        cell.items.emplace(*shown->type, siblings);
         if (!traitsOf(shown->type).hasItems())
             cell.value = cell.item({}).value_or("0");
     } else {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/modify/cell_items.h"
 
+#include "nodecore/engine/version/crdt/reading.h"
+
 #include <QtNumeric>
 
 #include <algorithm>
@@ -10,6 +12,14 @@ namespace ringmaster {
 
 namespace {
 
+int searchesWorthMaking(const SiblingSet& set)
+{
+    constexpr qsizetype largeBytes = 1024;
+    constexpr int searchesPerDecoding = 4;
+    const auto isLarge = [](const Sibling& version) { return version.value.size() >= largeBytes; };
+    return std::ranges::any_of(set.allSiblings(), isLarge) ? searchesPerDecoding : 0;
+}
+
 QByteArray bytesOfItem(const crdt::Item& item)
 {
     return item.number ? QByteArray::number(*item.number) : item.bytes;
@@ -17,25 +27,52 @@ QByteArray bytesOfItem(const crdt::Item& item)
 
 } // namespace
 
-CellItems::CellItems(crdt::Type type, crdt::State read)
+CellItems::CellItems(crdt::Type type, SiblingSet read)
     : m_type(type)
-    , m_read(std::make_shared<const crdt::State>(std::move(read)))
-    , m_size(static_cast<qsizetype>(m_read->itemCount(type)))
-{}
+    , m_read(std::make_shared<Read>(std::move(read)))
+{
+    m_read->searchesLeft = searchesWorthMaking(m_read->set);
+}
+
+const crdt::State& CellItems::wholeState() const
+{
+    if (!m_read->state) {
+        m_read->state = crdt::joinedState(m_read->set);
+        m_read->size = static_cast<qsizetype>(m_read->state->itemCount(m_type));
+    }
+    return *m_read->state;
+}
+
+std::optional<crdt::Item> CellItems::itemAsRead(const QByteArray& name) const
+{
+    if (m_read->state || m_read->searchesLeft-- <= 0)
+        return wholeState().item(m_type, name);
+    return crdt::joinedState(m_read->set, crdt::ItemName(m_type, crdt::viewOf(name))).item(m_type, name);
+}
+
+bool CellItems::isNew() const
+{
+    return m_read->state ? m_read->state->isNew() : crdt::joinedState(m_read->set, crdt::ItemName()).isNew();
+}
+
+qsizetype CellItems::size() const
+{
+    wholeState();
+    return m_read->size + m_growth;
+}
 
 std::optional<QByteArray> CellItems::find(const QByteArray& name) const
 {
     if (const auto changed = m_changed.find(name); changed != m_changed.end())
         return changed->bytes;
-    const std::optional<crdt::Item> item = m_read->item(m_type, name);
+    const std::optional<crdt::Item> item = itemAsRead(name);
     return item ? std::optional(bytesOfItem(*item)) : std::nullopt;
 }
 
 std::vector<CellItems::Item> CellItems::all() const
 {
     std::vector<Item> items;
-    items.reserve(static_cast<size_t>(m_size));
-    for (const crdt::Item& item : m_read->value(m_type).items) {
+    for (const crdt::Item& item : wholeState().value(m_type).items) {
         if (!m_changed.contains(item.name))
             items.push_back({item.name, bytesOfItem(item)});
     }
@@ -53,7 +90,7 @@ std::vector<crdt::Change>& CellItems::show(const QByteArray& name, const std::op
     const auto sizeWith = [&name](const std::optional<QByteArray>& content) {
         return content ? name.size() + content->size() : 0;
     };
-    m_size += (bytes ? 1 : 0) - (find(name) ? 1 : 0);
+    m_growth += (bytes ? 1 : 0) - (find(name) ? 1 : 0);
     Changed& changed = m_changed[name];
     m_changedBytes += sizeWith(bytes) - sizeWith(changed.bytes);
     changed.bytes = bytes;
@@ -62,9 +99,9 @@ std::vector<crdt::Change>& CellItems::show(const QByteArray& name, const std::op
 
 bool CellItems::put(const QByteArray& name, const QByteArray& bytes)
 {
-    const qsizetype before = m_size;
+    const qsizetype before = m_growth;
     show(name, bytes) = {crdt::Change{crdt::Change::Verb::Put, {name, bytes}}};
-    return m_size > before;
+    return m_growth > before;
 }
 
 bool CellItems::remove(const QByteArray& name)
@@ -72,7 +109,7 @@ bool CellItems::remove(const QByteArray& name)
     if (!find(name))
         return false;
     show(name, std::nullopt) = {crdt::Change{crdt::Change::Verb::Remove, {name}}};
-    if (!m_read->item(m_type, name))
+    if (!itemAsRead(name))
         m_changed.remove(name);
     return true;
 }

@@ -2,10 +2,11 @@
 // The items of a counter, a set or a map as they were read, and what updates have done to them since. Only
 // those changes are written, so they merge with concurrent ones.
 //
-// A plain value. Copies share what was read.
+// Copies share what was read, and decode it when they need it, so only one thread may use them at a time.
 #pragma once
 
 #include "nodecore/engine/version/crdt/state.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 #include <QMap>
 
@@ -23,12 +24,12 @@ public:
         QByteArray bytes;
     };
 
-    explicit CellItems(crdt::Type type, crdt::State read = {});
+    explicit CellItems(crdt::Type type, SiblingSet read = {});
 
     crdt::Type type() const { return m_type; }
     // True if the items continue no stored value.
-    bool isNew() const { return m_read->isNew(); }
-    qsizetype size() const { return m_size; }
+    bool isNew() const;
+    qsizetype size() const;
     std::optional<QByteArray> find(const QByteArray& name) const;
     // Ascending by name.
     std::vector<Item> all() const;
@@ -49,12 +50,21 @@ private:
         std::vector<crdt::Change> changes;
     };
 
+    struct Read {
+        SiblingSet set;
+        std::optional<crdt::State> state = {};
+        qsizetype size = 0;   // of the state
+        int searchesLeft = 0; // before decoding the whole state pays
+    };
+
+    const crdt::State& wholeState() const; // decodes it
+    std::optional<crdt::Item> itemAsRead(const QByteArray& name) const;
     // Gives the item these bytes, and returns its changes.
     std::vector<crdt::Change>& show(const QByteArray& name, const std::optional<QByteArray>& bytes);
 
     crdt::Type m_type;
-    std::shared_ptr<const crdt::State> m_read;
-    qsizetype m_size;
+    std::shared_ptr<Read> m_read;
+    qsizetype m_growth = 0; // of the number of items
     QMap<QByteArray, Changed> m_changed;
     qsizetype m_changedBytes = 0;
 };

@@ -31,12 +31,12 @@ Sibling showing(Sibling version, const Value& value)
 
 } // namespace
 
-State stateIn(const Sibling& version)
+State stateIn(const Sibling& version, std::optional<ItemName> only)
 {
     if (labelIn(version.metadata))
-        return State::decode(version.value).value_or(State());
+        return State::decode(version.value, only).value_or(State());
     const std::optional<QByteArrayView> remains = metadataField(version.metadata, metadata_tag::crdtRemains);
-    return remains ? State::decode(remains->toByteArray()).value_or(State()) : State();
+    return remains ? State::decode(remains->toByteArray(), only).value_or(State()) : State();
 }
 
 bool hasExpired(const Sibling& version, const std::vector<Sibling>& all, std::optional<WallTime> at)
@@ -58,12 +58,12 @@ bool outlives(const Sibling& one, const Sibling& other)
     return rankOf(one) > rankOf(other);
 }
 
-State joinedState(const SiblingSet& set)
+State joinedState(const SiblingSet& set, std::optional<ItemName> only)
 {
     const std::vector<Sibling> all = set.effectiveSiblings();
     State joined;
     for (const Sibling& version : all) {
-        State state = stateIn(version);
+        State state = stateIn(version, only);
         if (labelIn(version.metadata) && hasExpired(version, all, set.shownAt()))
             state.clear();
         joined.join(std::move(state));

@@ -11,14 +11,15 @@
 namespace ringmaster::crdt {
 
 // Returns the version's state, or the remains that a tombstone or a plain value carries.
-State stateIn(const Sibling& version);
+// only: see State::decode().
+State stateIn(const Sibling& version, std::optional<ItemName> only = {});
 // True if the version and all others of its origin have expired at that time.
 bool hasExpired(const Sibling& version, const std::vector<Sibling>& all, std::optional<WallTime> at);
 // True if the first version expires later than the second.
 bool outlives(const Sibling& one, const Sibling& other);
 
 // Without what the set hides because it has expired.
-State joinedState(const SiblingSet& set);
+State joinedState(const SiblingSet& set, std::optional<ItemName> only = {});
 // Returns the type if all values that the set shows are of one. Decodes no state.
 std::optional<Type> soleTypeOf(const SiblingSet& set);
 

@@ -23,10 +23,13 @@ struct Folding {
     bool isPending() const { return !folded.descends(sealed); }
 };
 
+using ItemName = std::tuple<Type, std::string_view>; // as Entry::place()
+
 class State {
 public:
     // The bytes may come from anybody. Returns nothing if they are no state.
-    static std::optional<State> decode(const QByteArray& bytes);
+    // only: keeps the entries of this item alone, and reads no further. Such a state must not be stored.
+    static std::optional<State> decode(const QByteArray& bytes, std::optional<ItemName> only = {});
     QByteArray encoded() const { return encodedAfter({}); }
     // Returns `front`, followed by the encoding.
     QByteArray encodedAfter(QByteArrayView front) const;

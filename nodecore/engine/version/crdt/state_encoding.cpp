@@ -69,6 +69,25 @@ bool readEntry(ByteReader& from, const VersionVector& seen, Entry& entry)
     return !from.failed() && age < last.counter && entry.isValid();
 }
 
+// Passes the entries before the item without looking at more than their names.
+bool readItem(ByteReader& from, quint64 count, const VersionVector& seen, ItemName item,
+              std::vector<Entry>& entries)
+{
+    for (; count > 0 && !from.failed(); --count) {
+        ByteReader atEntry = from;
+        const auto type = static_cast<Type>(from.varint() / 4 % 4);
+        std::ignore = from.varint();
+        const auto order = ItemName(type, viewOf(from.view(from.remaining()))) <=> item;
+        if (std::is_gt(order))
+            break;
+        if (std::is_eq(order) && !readEntry(atEntry, seen, entries.emplace_back()))
+            return false;
+        if (type != Type::Set)
+            std::ignore = from.view(from.remaining());
+    }
+    return !from.failed();
+}
+
 void writeEntry(ByteWriter& to, const Entry& entry, quint64 actorIndex, quint64 actorCounter)
 {
     const auto sizeOf = [](std::string_view bytes) { return varintBytes(bytes.size()) + std::ssize(bytes); };
@@ -92,7 +111,7 @@ Folding State::foldingIn(QByteArrayView bytes)
     return from.failed() ? Folding() : folding;
 }
 
-std::optional<State> State::decode(const QByteArray& bytes)
+std::optional<State> State::decode(const QByteArray& bytes, std::optional<ItemName> only)
 {
     State state;
     ByteReader from(state.keep(bytes));
@@ -102,6 +121,9 @@ std::optional<State> State::decode(const QByteArray& bytes)
         return std::nullopt;
     const quint64 count = from.count(3, static_cast<quint64>(bytes.size()));
     Entries& entries = state.m_entries;
+    if (only)
+        return readItem(from, count, state.m_seen, *only, entries) ? std::optional(std::move(state))
+                                                                   : std::nullopt;
     constexpr size_t roomForUpdate = 4;
     entries.reserve(std::min<size_t>(count, maxItems) + roomForUpdate);
     for (size_t at = 0; at < count; ++at) {

@@ -210,6 +210,10 @@ private Q_SLOTS:
                 return;
             QCOMPARE(replica.set.siblingCount(), size_t{1});
             QCOMPARE(replica.set.siblings().at(0).value, crdt::toJson(expected));
+            for (const crdt::Item& item : expected.items) {
+                const crdt::ItemName only(expected.type, crdt::viewOf(item.name));
+                QVERIFY(crdt::joinedState(replica.set, only).value(expected.type).items == std::vector{item});
+            }
         });
     }
 
