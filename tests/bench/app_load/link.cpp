@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/app_load/link.h"
 
+#include "nodecore/io/tls/key_exchange.h"
+
 #include <QCoreApplication>
 #include <QHostAddress>
 #include <QSslConfiguration>
@@ -18,6 +20,7 @@ Link::Link(const Options& options)
     } else {
         QSslConfiguration tls = m_socket.sslConfiguration();
         tls.setCaCertificates(QSslCertificate::fromPath(options.authority));
+        tls.setBackendConfigurationOption("Groups", QByteArray(keyExchangeGroups));
         m_socket.setSslConfiguration(tls);
         m_socket.connectToHostEncrypted(QStringLiteral("127.0.0.1"), options.port);
         m_socket.waitForEncrypted();
