@@ -2,7 +2,7 @@
 #include "tests/sim/trace.h"
 
 #include "nodecore/engine/membership/table/member.h"
-#include "nodecore/engine/version/crdt/delta.h"
+#include "nodecore/engine/version/delta.h"
 #include "tests/sim/recording/run_recorder.h"
 
 #include <QStringList>
@@ -31,7 +31,7 @@ QString text(const VersionVector& context)
 
 QString textOfSet(const QByteArray& encoded)
 {
-    if (crdt::isDelta(encoded))
+    if (isDelta(encoded))
         return QStringLiteral("a delta");
     // Decodes without verifying checksums, because the key is unknown here.
     const Result<SiblingSet> set = SiblingSet::decodeForRepair(Key::placeholder(), encoded);

@@ -135,6 +135,26 @@ bool mustAskEveryone(const OperationPorts& ports, const GetRequest& read)
            (isAnyImpaired(ports.peers, primaries) && !isOverlapEveryone(ports.peers, primaries));
 }
 
+std::optional<SiblingSet> copyInPlaceOfRead(const OperationPorts& ports, const MissedWrites& missed,
+                                            const PutRequest& write)
+{
+    if (!write.followsRead || hasSignsOfFailure(ports, missed, write) ||
+        !ports.peers.ring().isPrimary(ports.peers.self(), ports.replica.slot(write.key)))
+        return std::nullopt;
+    std::optional<DecodedSet> own = ports.replica.usualCopy(write.key);
+    if (!own)
+        return std::nullopt;
+    SiblingSet& set = own->set;
+    set.hideExpired(ports.clock.wallNow());
+    const bool hasAllOfRead =
+        set.context().descends(write.context) && set.lastRenewal() == write.seenRenewal.value_or(0);
+    // To hide a value takes the clocks of all replicas.
+    if (!hasAllOfRead || set.hidesValue() ||
+        !isMet(write.precondition, set, write.context, write.contextExpiry))
+        return std::nullopt;
+    return std::move(set);
+}
+
 CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write)
 {
     using enum CatchUp::Step;
@@ -169,11 +189,11 @@ wire::ForwarderView forwarderViewOf(const OperationPorts& ports, const MissedWri
                                     const PutRequest& write, NodeId coordinator)
 {
     if (!write.replacesAll && write.precondition == Precondition::None)
-        return {};
+        return {.needsNoValue = write.needsNoValue};
     wire::ForwarderView view{.distrustsCoordinator = missed.mayHaveMissedAt(coordinator, ports.clock.now()) ||
                                                      ports.hints.holds(write.key),
                              .asksOnlyForRepeat = write.forwarder.asksOnlyForRepeat,
-                             .needsNoState = write.needsNoState};
+                             .needsNoValue = write.needsNoValue};
     if (isUnconditionalOverwrite(write))
         view.clockDigest = ownClockDigest(ports, write.key, ports.peers.actorOf(coordinator));
     return view;

@@ -40,6 +40,11 @@ bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, co
 // The same for a read on any node.
 bool mustAskEveryone(const OperationPorts& ports, const GetRequest& read);
 
+// Returns the own copy if the write's condition needs no further read: the copy has all that the write's own
+// read has found, and meets the condition.
+std::optional<SiblingSet> copyInPlaceOfRead(const OperationPorts& ports, const MissedWrites& missed,
+                                            const PutRequest& write);
+
 wire::ForwarderView forwarderViewOf(const OperationPorts& ports, const MissedWrites& missed,
                                     const PutRequest& write, NodeId coordinator);
 

@@ -99,8 +99,8 @@ struct PutRequest {
     bool isNewToFullPrimary = false;
     bool isUpdate = false;         // the content is an encoded crdt::Update; see update_request.h
     QByteArray originalState = {}; // for a value that becomes an update; see crdt::Update::original
-    // The response may lack the bytes of a counter, a set or a map; see crdt::withoutSoleState().
-    bool needsNoState = false;
+    // The response may lack the bytes of its only value; see withoutSoleValue().
+    bool needsNoValue = false;
     wire::ForwarderView forwarder = {}; // set by the node that forwards the write
     // Both are set by the coordinator; see catch_up.h.
     std::shared_ptr<const SiblingSet> priorRead = {};
@@ -113,6 +113,9 @@ struct PutRequest {
     // Makes a renewal count as a change, for a write that keeps the expiry: the lastRenewal() of its read.
     std::optional<Stamp> seenRenewal = {};
     bool keepsExpiry = false; // of an overwrite: it has the TTL that it has read, or has read none
+    // The precondition and the context come from a read that began after the client's request, and that
+    // enough complete primaries have answered. The coordinator need not repeat that read.
+    bool followsRead = false;
 };
 
 struct PutResponse {

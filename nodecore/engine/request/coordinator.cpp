@@ -5,7 +5,7 @@
 #include "nodecore/engine/request/forwarding.h"
 #include "nodecore/engine/request/late_requests.h"
 #include "nodecore/engine/request/write_terms.h"
-#include "nodecore/engine/version/crdt/delta.h"
+#include "nodecore/engine/version/delta.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
@@ -457,7 +457,8 @@ void Coordinator::coordinate(PendingWrite&& write)
 }
 
 // A write with a precondition reads the key from a quorum, checks the precondition, and writes.
-// DotMinter::mint() checks it again, against writes that this node has taken since.
+// DotMinter::mint() checks it again, against writes that this node has taken since. If the write follows
+// such a read, the own copy mostly serves instead of a second one.
 //
 // Two coordinators may each find the precondition met and write: their versions become siblings. All nodes
 // forward conditional writes of a key to its first reachable primary, so that takes an unreachable primary or
@@ -469,6 +470,9 @@ void Coordinator::checkAndWrite(PendingWrite&& write)
         m_missed.suspectOwnCopies(m_timers.lastStall(m_ports.clock.now()));
     if (write.request.precondition == Precondition::None)
         return catchUpAndWrite(std::move(write));
+    if (std::optional<SiblingSet> own = copyInPlaceOfRead(m_ports, m_missed, write.request))
+        return writeIfMet(std::make_shared<PendingWrite>(std::move(write)),
+                          {.siblings = std::move(*own), .quorum = {}});
     GetRequest read{write.request.key, {.sloppy = write.request.options.sloppy}};
     read.options.timeout = write.time.deadline - m_ports.clock.now();
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
@@ -730,11 +734,11 @@ PutCallback Coordinator::replyingTo(NodeId from, const wire::ForwardRequest& req
 {
     return [this, from, to = wire::replyTo(request), trace = request.trace, wantsSteps = request.wantsSteps,
             key = request.key,
-            needsNoState = request.forwarder.needsNoState](RequestResult<PutResponse>&& result) {
+            needsNoValue = request.forwarder.needsNoValue](RequestResult<PutResponse>&& result) {
         if (const std::optional<Error> why = m_ports.peers.whyNotToAcknowledge(); why && result)
             result = std::unexpected(RequestFailure{*why, result->quorum, true});
-        if (result && needsNoState)
-            result->siblings = crdt::withoutSoleState(key, result->siblings);
+        if (result && needsNoValue)
+            result->siblings = withoutSoleValue(key, result->siblings);
         wire::ForwardReply reply = forwardReply(to, result);
         if (const RequestTrace* traced = wantsSteps ? m_ports.traces.find(trace) : nullptr)
             reply.steps = traced->steps;

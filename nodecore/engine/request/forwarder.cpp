@@ -88,7 +88,10 @@ std::expected<void, MissingReason> Forwarder::send(NodeId to, PendingWrite& writ
         message.renews.reset();
         message.seenRenewal.reset();
         message.began = 0;
+        message.followsRead = false;
     }
+    if (message.renews && message.idempotencyId.isEmpty())
+        message.content = QByteArray(""); // the coordinator takes the value from its own copy
     const quint64 subject = wire::subjectOf(message);
     const SendResult result =
         m_ports.node.transport.send(to, wire::encode(wire::Message(std::move(message))));

@@ -92,6 +92,7 @@ wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId
             .seenRenewal = request.seenRenewal,
             .needsMajority = request.needsMajority,
             .keepsExpiry = request.needsMajority && request.keepsExpiry,
+            .followsRead = request.followsRead && !request.needsMajority,
             .began = began ? stamps.at(*began) : 0};
 }
 
@@ -126,7 +127,8 @@ PutRequest putRequestOf(wire::ForwardRequest message)
             .renews = message.renews,
             .needsMajority = message.needsMajority,
             .seenRenewal = message.seenRenewal,
-            .keepsExpiry = message.keepsExpiry};
+            .keepsExpiry = message.keepsExpiry,
+            .followsRead = message.followsRead};
 }
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)

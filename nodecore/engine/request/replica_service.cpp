@@ -5,7 +5,7 @@
 #include "nodecore/engine/storage/replica/fresh_writes.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/clock_digest.h"
-#include "nodecore/engine/version/crdt/delta.h"
+#include "nodecore/engine/version/delta.h"
 
 namespace ringmaster {
 
@@ -136,11 +136,11 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
 
 Result<DecodedSet> ReplicaService::receive(const wire::WriteRequest& request)
 {
-    const bool isDelta = crdt::isDelta(request.set);
-    if (isDelta && m_rebuiltBytes >= maxRebuiltBytesInTurn)
-        return std::unexpected(crdt::needsWholeSet());
+    const bool isRebuilt = isDelta(request.set);
+    if (isRebuilt && m_rebuiltBytes >= maxRebuiltBytesInTurn)
+        return std::unexpected(needsWholeSet());
     Result<DecodedSet> fresh = m_ports.replica.merger().receive(request.key, request.set);
-    if (isDelta && fresh && std::exchange(m_rebuiltBytes, m_rebuiltBytes + fresh->bytes.size()) == 0)
+    if (isRebuilt && fresh && std::exchange(m_rebuiltBytes, m_rebuiltBytes + fresh->bytes.size()) == 0)
         m_ports.timers.startAt(m_ports.clock.now(), [this] { m_rebuiltBytes = 0; });
     return fresh;
 }

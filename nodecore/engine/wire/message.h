@@ -102,7 +102,7 @@ struct ForwarderView {
     // then goes to a primary with room.
     bool asksOnlyForRepeat = false;
     std::optional<quint64> clockDigest = {}; // of its own copy, if it is a complete primary
-    bool needsNoState = false;               // see PutRequest
+    bool needsNoValue = false;               // see PutRequest
     friend bool operator==(const ForwarderView&, const ForwarderView&) = default;
 };
 
@@ -131,16 +131,20 @@ struct ForwardRequest {
     std::optional<WallTime> endsAt = {};
     bool isUpdate = false;
     ForwarderView forwarder = {}; // only with isEdit()
-    // See PutRequest. These five need firstVersionWithKindsOfWrite.
+    // See PutRequest. These six need firstVersionWithKindsOfWrite.
     std::optional<Dot> renews = {};
     std::optional<Stamp> seenRenewal = {};
     bool needsMajority = false;
     bool keepsExpiry = false; // only with needsMajority
-    Stamp began = 0;          // of an overwrite or a renewal; see RequestOptions::beganAt
+    bool followsRead = false;
+    Stamp began = 0; // of an overwrite or a renewal; see RequestOptions::beganAt
     // Not sent: the receiver's estimates, on its own clock.
     std::optional<MonoTime> sentAt = {};
     std::optional<MonoTime> beganAt = {};
-    bool namesKindOfWrite() const { return renews || seenRenewal || needsMajority || began != 0; }
+    bool namesKindOfWrite() const
+    {
+        return renews || seenRenewal || needsMajority || followsRead || began != 0;
+    }
     bool isEdit() const
     {
         return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl ||

@@ -232,7 +232,7 @@ inline constexpr auto editFields = [](auto& io, Is<ForwardRequest> auto& m) {
 };
 
 inline constexpr auto kindOfWriteFields = [](auto& io, Is<ForwardRequest> auto& m) {
-    io(m.needsMajority, m.keepsExpiry, m.began, m.renews, maybe(m.seenRenewal, varint));
+    io(m.needsMajority, m.keepsExpiry, m.followsRead, m.began, m.renews, maybe(m.seenRenewal, varint));
     io.require(m.namesKindOfWrite());
 };
 
@@ -250,7 +250,7 @@ bool hasKindOfWrite(auto& io, const ForwardRequest& m)
 
 void fields(auto& io, Is<ForwarderView> auto& m)
 {
-    io(m.distrustsCoordinator, m.asksOnlyForRepeat, m.clockDigest, m.needsNoState);
+    io(m.distrustsCoordinator, m.asksOnlyForRepeat, m.clockDigest, m.needsNoValue);
 }
 
 void fields(auto& io, Is<ForwardRequest> auto& m)

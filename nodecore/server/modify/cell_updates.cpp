@@ -208,6 +208,7 @@ void CellUpdates::read(const RoundPtr& round, bool mayGuess)
                      .mayGuess = mayGuess},
                     [self = QPointer(this), round, mayGuess](const RequestResult<GetResponse>& found) {
                         round->isGuess = mayGuess && found && found->quorum.needed == 1;
+                        round->isReadWhole = found && !round->isGuess && !found->mayLackWrites;
                         if (self && found)
                             self->compute(round, found->siblings);
                         else if (self)
@@ -286,12 +287,13 @@ void CellUpdates::write(const RoundPtr& round)
     PutRequest request = writeOfCell(*key, cell);
     request.options = writeOptionsOf(round->updates.front());
     request.options.beganAt = round->began;
+    request.followsRead = round->isReadWhole;
     for (const CellUpdate& update : round->updates) {
         const std::optional<MonoTime> at = update.isWrite ? update.keys.receivedAt() : std::nullopt;
         if (at)
             request.options.receivedAt = std::min(*at, request.options.receivedAt.value_or(*at));
     }
-    request.needsNoState = std::ranges::all_of(round->updates, &CellUpdate::needsNoState);
+    request.needsNoValue = std::ranges::all_of(round->updates, &CellUpdate::needsNoValue);
     keys.put(std::move(request), [self = QPointer(this), round](const RequestResult<PutResponse>& written) {
         if (!self)
             return;

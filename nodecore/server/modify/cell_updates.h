@@ -30,7 +30,7 @@ struct CellUpdate {
     std::optional<Key> key;
     bool isWrite = false;
     bool isInLine = false; // also a read takes effect after the key's earlier writes, and before later ones
-    bool needsNoState = false; // see PutRequest
+    bool needsNoValue = false; // see PutRequest
     bool isCondition = false;  // the function is short, and will most likely need a majority
     quint64 connection = 0;
     bool isLong = false;                 // must not hold the engine's thread
@@ -58,6 +58,7 @@ private:
         bool hasTurn = false;
         bool isReadDecided = false; // `read` includes all that a majority has decided
         bool isGuess = false;       // `read` is only this node's copy
+        bool isReadWhole = false;   // enough complete primaries have answered
         SiblingSet read = {};
         Cell cell = {};
         std::vector<Result<void>> results = {};

@@ -196,6 +196,8 @@ void Logins::renew(const Exchange& exchange, Login& login, size_t index, int rea
                            .ttl = login.commands[index].ttl};
         request.renews = version.dot;
         request.seenRenewal = read->siblings.lastRenewal();
+        request.followsRead = true;
+        request.needsNoValue = true;
         exchange.put(std::move(request), written);
     };
     exchange.get({.key = login.key, .options = {}, .decidesWrite = true}, found);

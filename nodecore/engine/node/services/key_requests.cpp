@@ -299,7 +299,7 @@ void KeyRequests::route(PutRequest&& request, PutCallback&& done)
     if (!isOrdinary || !hasKindsOfWrite(m_parts.ports.transport)) {
         request.renews.reset();
         request.seenRenewal.reset();
-        request.needsMajority = false;
+        request.needsMajority = request.followsRead = false;
     }
     // The majority that hands a lock on must know of its lease, so fallbacks cannot renew that.
     if (request.renews && isMajorityActor(request.renews->actor) && !request.options.demandsSloppy)

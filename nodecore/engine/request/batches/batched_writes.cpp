@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/batches/batched_writes.h"
 
 #include "nodecore/engine/request/large_requests.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 
@@ -10,8 +11,9 @@ namespace ringmaster {
 std::optional<BatchedWrites::Ticket> BatchedWrites::tryBegin(PutRequest& request, OperationTime time,
                                                              PutCallback& done)
 {
-    // A full disk refuses a whole batch with a value, and must still take deletes.
-    if (!request.content)
+    // A full replica of the previous release would refuse a delete together with the values of its batch.
+    if (!request.content &&
+        m_ports.node.transport.versionInUse().value_or(protocolVersion) < firstVersionWithKindsOfWrite)
         return std::nullopt;
     std::optional<UsualCase> usual =
         usualCaseOf(m_ports.node, request.key, request.options, &Replication::writeQuorum);

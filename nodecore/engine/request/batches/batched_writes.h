@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes of values in the usual case, with W of 2 or more and without fallbacks. The writes that one commit
+// Writes in the usual case, with W of 2 or more and without fallbacks. The writes that one commit
 // makes durable here form a batch with one deadline, whatever their preference lists. Each peer gets its
 // share of the batch in one message, and sends one reply. This node keeps the hints for primaries that were
 // away when a write began.

@@ -3,8 +3,9 @@
 
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/version_history.h"
-#include "nodecore/engine/version/crdt/delta.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/crdt/writing.h"
+#include "nodecore/engine/version/delta.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/seen.h"
 #include "nodecore/engine/version/sole_value.h"
@@ -38,6 +39,20 @@ qsizetype valueBytes(const SiblingSet& set)
         bytes += sibling.value.size() +
                  metadataField(sibling.metadata, metadata_tag::crdtRemains).value_or(QByteArrayView()).size();
     return bytes;
+}
+
+QByteArray updateIn(const Edit& edit)
+{
+    return edit.isUpdate ? edit.content.value_or(QByteArray()) : QByteArray();
+}
+
+// A replica only copies the value of a renewal, which costs a fraction of applying an update.
+bool doesDeltaPay(const Edit& edit, const Sibling& updated, qsizetype leastSaving)
+{
+    constexpr qsizetype renewalsPerUpdate = 8;
+    if (!edit.isUpdate)
+        return updated.value.size() * renewalsPerUpdate >= leastSaving;
+    return crdt::labelIn(updated.metadata) && updated.value.size() - updateIn(edit).size() >= leastSaving;
 }
 
 // Returns a callback that passes on the minted set once it is durable.
@@ -93,21 +108,6 @@ Result<void> DotMinter::checkContext(const HeldSet& held, const VersionVector& c
                        "written. Read the key again and write with the context of that read."));
 }
 
-// This node may have agreed to the expiry of a value that is due here. Only a new version outlives that.
-std::optional<Dot> DotMinter::renew(const Key& key, SiblingSet& set, const Edit& edit, WallTime now) const
-{
-    if (!edit.renews)
-        return std::nullopt;
-    const std::vector<Sibling> versions = set.allSiblings();
-    const auto version = std::ranges::find(versions, *edit.renews, &Sibling::dot);
-    if (version == versions.end() || m_records.expiries.isDue(key, *version))
-        return std::nullopt;
-    set.renew(*edit.renews, {.stamp = m_records.stamps.stampFor(edit.began, set.lastRenewal()),
-                             .at = now,
-                             .ttl = ttlIn(edit.metadata)});
-    return edit.renews;
-}
-
 Result<Dot> DotMinter::addVersion(const Key& key, SiblingSet& set, Edit edit, WallTime& written)
 {
     const bool hasStates = crdt::concerns(edit, set);
@@ -155,14 +155,19 @@ Result<MintedWrite> DotMinter::mintOnto(const Key& key, HeldSet& held, Edit edit
     const bool isBeyondRepair = record && record->isBeyondRepair;
     const bool replacesUnread = edit.replacesAll && !isBeyondRepair && !coversDamage(edit.context, held.set);
     const bool losesState = !isBeyondRepair && held.set.hasDamagedVersion() && crdt::concerns(edit, held.set);
-    if (replacesUnread || losesState || (!edit.replaces.empty() && held.set.hasDamagedVersion()))
+    const bool copiesVersion = !edit.replaces.empty() || edit.renews;
+    if (replacesUnread || losesState || (copiesVersion && held.set.hasDamagedVersion()))
         return damaged();
+    const std::vector<Sibling> versions = edit.renews ? held.set.allSiblings() : std::vector<Sibling>();
+    const auto old = std::ranges::find(versions, edit.renews, &Sibling::dot);
     // A new version in its place could undo a concurrent delete.
-    if (edit.renews && edit.renews->counter > held.set.counterOf(edit.renews->actor))
+    if (edit.renews && (old == versions.end() || old->tombstone))
         return failure(
             ErrorCode::Unavailable,
             QStringLiteral(
                 "The value has not reached the node that renews it. Nothing was written; try again."));
+    if (edit.renews)
+        edit.content = old->value; // a forwarded renewal comes without it
     MintedWrite minted;
     minted.written = m_records.clock.wallNow();
     followRenewal(edit, held.set, minted.written);
@@ -172,8 +177,13 @@ Result<MintedWrite> DotMinter::mintOnto(const Key& key, HeldSet& held, Edit edit
     if (edit.renews &&
         m_records.stamps.isOvertaken(edit.began, std::max(held.set.lastOverwrite(), held.set.lastRenewal())))
         return std::unexpected(overtakenWrite());
-    const std::optional<Dot> renewed = renew(key, held.set, edit, minted.written);
-    const Result<Dot> dot = renewed ? *renewed : addVersion(key, held.set, std::move(edit), minted.written);
+    // This node may have agreed to the expiry of a value that is due here. Only a new version outlives that.
+    const bool isRenewed = edit.renews && !m_records.expiries.isDue(key, *old);
+    if (isRenewed)
+        held.set.renew(old->dot, {.stamp = m_records.stamps.stampFor(edit.began, held.set.lastRenewal()),
+                                  .at = minted.written,
+                                  .ttl = ttlIn(edit.metadata)});
+    const Result<Dot> dot = isRenewed ? old->dot : addVersion(key, held.set, std::move(edit), minted.written);
     if (!dot)
         return std::unexpected(dot.error());
     minted.dot = *dot;
@@ -232,14 +242,16 @@ void DotMinter::mint(const Key& key, Edit edit, Done done)
     const size_t siblingsBefore = held->set.siblingCount();
     QByteArray before =
         hasCaughtUp || m_records.hints.holds(key) ? held->set.encoded() : std::move(held->stored);
-    const std::optional<Sibling> updated = edit.isUpdate ? crdt::soleStateOf(held->set) : std::nullopt;
+    const std::optional<Sibling> updated =
+        edit.isUpdate || edit.renews ? soleVersionOf(held->set) : std::nullopt;
     Result<MintedWrite> minted = mintOnto(key, *held, edit);
     if (!minted)
         return done(std::move(minted));
     if (const Result<void> fits = checkBounds(at, key, held->set, minted->encoded.size()); !fits)
         return done(std::unexpected(fits.error()));
-    const bool deltaPays =
-        updated && edit.content && updated->value.size() - edit.content->size() >= m_leastDeltaSaving;
+    const std::optional<quint64> base = updated && doesDeltaPay(edit, *updated, m_leastDeltaSaving)
+                                            ? std::optional(updated->checksum)
+                                            : std::nullopt;
     m_records.siblings.note(key, siblingsBefore, held->set.siblingCount());
     RecordBatch batch;
     m_records.put(batch, at, key, *held);
@@ -250,13 +262,12 @@ void DotMinter::mint(const Key& key, Edit edit, Done done)
         m_records.commit(std::move(batch), nullptr);
         return done(std::move(minted));
     }
-    const auto mint = m_underWay.insert(
-        m_underWay.end(), {.key = key,
-                           .edit = std::move(edit),
-                           .before = std::move(before),
-                           .minted = std::move(*minted),
-                           .done = std::move(done),
-                           .updated = deltaPays ? std::optional(updated->checksum) : std::nullopt});
+    const auto mint = m_underWay.insert(m_underWay.end(), {.key = key,
+                                                           .edit = std::move(edit),
+                                                           .before = std::move(before),
+                                                           .minted = std::move(*minted),
+                                                           .done = std::move(done),
+                                                           .updated = base});
     m_records.commit(std::move(batch),
                      [this, mint](const Result<void>& stored) { mintStored(mint, stored); });
 }
@@ -279,8 +290,7 @@ void DotMinter::mintStored(UnderWayList::iterator mint, const Result<void>& stor
     MintedWrite& minted = over.minted;
     if (over.updated) {
         const quint64 hash = m_records.store.hashOf(m_records.slot(over.key), over.key, minted.encoded);
-        minted.delta = crdt::deltaOf({*over.updated, over.edit.content.value_or(QByteArray()), hash},
-                                     minted.set, minted.encoded);
+        minted.delta = deltaOf({*over.updated, updateIn(over.edit), hash}, minted.set, minted.encoded);
     }
     over.done(std::move(minted));
 }

@@ -20,7 +20,7 @@ struct MintedWrite {
     SiblingSet set; // the key's set after the write
     QByteArray encoded;
     WallTime written = {}; // the time of the new version
-    QByteArray delta = {}; // may be sent instead of `encoded`; see crdt/delta.h
+    QByteArray delta = {}; // may be sent instead of `encoded`; see version/delta.h
 };
 
 class DotMinter {
@@ -83,8 +83,6 @@ private:
 
     // Leaves the result's set empty; it is held.set, without the mark of an incomplete set.
     Result<MintedWrite> mintOnto(const Key& key, HeldSet& held, Edit edit);
-    // Returns the renewed dot; or nothing, and the edit must then write a version.
-    std::optional<Dot> renew(const Key& key, SiblingSet& set, const Edit& edit, WallTime now) const;
     // Returns the new version's dot. May move `written`.
     Result<Dot> addVersion(const Key& key, SiblingSet& set, Edit edit, WallTime& written);
     // Returns Malformed if the context contains a dot of this actor that nobody has ever seen.

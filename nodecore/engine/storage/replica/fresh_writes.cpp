@@ -3,7 +3,7 @@
 
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/version/checksum.h"
-#include "nodecore/engine/version/crdt/delta.h"
+#include "nodecore/engine/version/delta.h"
 #include "nodecore/engine/version/sole_value.h"
 
 #include <algorithm>
@@ -14,6 +14,7 @@ FreshWrites::FreshWrites(SetMerger& merger, ActorId minter, size_t expected)
     : m_merger(merger)
     , m_records(merger.m_records)
     , m_minter(minter)
+    , m_hasRoom(m_records.store.health().state == StoreHealth::State::Ok)
 {
     m_batch.objects.reserve(expected);
 }
@@ -48,8 +49,8 @@ bool FreshWrites::noteIfNew(const Key& key)
 
 bool FreshWrites::add(Slot at, const Key& key, const QByteArray& setOrDelta)
 {
-    if (m_bytes >= SetMerger::mostBytesMerged || m_records.actor.isSpent() || m_records.hints.holds(key) ||
-        !noteIfNew(key))
+    if (!m_hasRoom || m_bytes >= SetMerger::mostBytesMerged || m_records.actor.isSpent() ||
+        m_records.hints.holds(key) || !noteIfNew(key))
         return false;
     if (replacesOwnCopy(at, key, setOrDelta)) {
         m_batch.putObject(at, key, setOrDelta, true);
@@ -61,7 +62,7 @@ bool FreshWrites::add(Slot at, const Key& key, const QByteArray& setOrDelta)
     if (!held || held->wasUnsound)
         return false;
     const auto withBytes = [&](SiblingSet set) { return DecodedSet{setOrDelta, std::move(set)}; };
-    const Result<DecodedSet> fresh = crdt::isDelta(setOrDelta)
+    const Result<DecodedSet> fresh = isDelta(setOrDelta)
                                          ? SetMerger::rebuild(key, setOrDelta, *held)
                                          : SiblingSet::decode(key, setOrDelta).transform(withBytes);
     if (!fresh || hasLostDotsOf(m_minter, held->set, fresh->set) ||

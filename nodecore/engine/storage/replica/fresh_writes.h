@@ -26,6 +26,7 @@ private:
     SetMerger& m_merger;
     OwnRecords& m_records;
     const ActorId m_minter;
+    const bool m_hasRoom; // a full disk refuses a whole batch with a value, and must still take deletes
     RecordBatch m_batch;
     std::bitset<8192> m_offered; // has a bit for the checksum of each key
     qsizetype m_bytes = 0;

@@ -3,8 +3,8 @@
 
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/version_history.h"
-#include "nodecore/engine/version/crdt/delta.h"
 #include "nodecore/engine/version/crdt/writing.h"
+#include "nodecore/engine/version/delta.h"
 
 #include <QSet>
 
@@ -34,14 +34,14 @@ Result<DecodedSet> SetMerger::decodeReceived(const Key& key, const QByteArray& e
 
 Result<DecodedSet> SetMerger::rebuild(const Key& key, const QByteArray& delta, const HeldSet& held)
 {
-    if (std::optional<crdt::Rebuilt> whole = crdt::applyDelta(key, delta, held.set))
+    if (std::optional<Rebuilt> whole = applyDelta(key, delta, held.set))
         return DecodedSet{std::move(whole->bytes), std::move(whole->set), whole->hash};
-    return std::unexpected(crdt::needsWholeSet());
+    return std::unexpected(needsWholeSet());
 }
 
 Result<DecodedSet> SetMerger::receive(const Key& key, const QByteArray& setOrDelta)
 {
-    if (!crdt::isDelta(setOrDelta))
+    if (!isDelta(setOrDelta))
         return decodeReceived(key, setOrDelta);
     return rebuild(key, setOrDelta, m_records.latest(m_records.slot(key), key).value_or(HeldSet()));
 }

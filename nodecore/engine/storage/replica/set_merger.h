@@ -49,7 +49,7 @@ public:
     void onSkipped(std::function<void(const Key&, const Error&)> tell) { m_onSkipped = std::move(tell); }
 
     // Decodes a set from another node, or the set that a delta stands for. Returns Damaged, or
-    // crdt::needsWholeSet() if the delta does not fit this node's latest copy.
+    // needsWholeSet() if the delta does not fit this node's latest copy.
     [[nodiscard]] Result<DecodedSet> receive(const Key& key, const QByteArray& setOrDelta);
     // Calls done when the key's durable set includes this one. Returns TooLarge if the merged set would
     // exceed maxSetBytes.

@@ -100,6 +100,7 @@ private:
     {
         PutRequest& request = std::get<PutRequest>(m_requests[i]);
         request.options.timeout = left;
+        request.needsNoValue = !m_returnsSiblings;
         PutCallback done = [self = shared_from_this(), i, key = request.key, sent = request.context,
                             finished = std::move(finished)](const RequestResult<PutResponse>& result) {
             self->wrote(i, key, sent, result);

@@ -112,7 +112,8 @@ private:
                     .context = std::move(*context),
                     .options = m_terms.options,
                     .replacesAll = m_terms.overwrites,
-                    .ttl = entry.ttl},
+                    .ttl = entry.ttl,
+                    .needsNoValue = true},
                    [self = shared_from_this(), i](const RequestResult<PutResponse>& written) {
                        if (written || written.error().mayExist)
                            self->m_results[i].outcome =

@@ -115,6 +115,7 @@ void TtlWrites::put(const ClientKeys& keys, TtlVerb verb, const PutRequest& requ
     m_updates.run({.keys = keys,
                    .key = request.key,
                    .isWrite = true,
+                   .needsNoValue = request.needsNoValue,
                    .function = [write, applied](Cell& cell) { *applied = write.applyTo(cell); },
                    .done = std::move(answer),
                    .deadline = QDeadlineTimer(request.options.timeout),

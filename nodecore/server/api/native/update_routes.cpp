@@ -74,7 +74,7 @@ void updateValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& re
     const AnswerParts with{.siblings = request.parameters.has(parameter::returned),
                            .trace = write->options.wantsTrace};
     const std::optional<QByteArray> counted = nameOfSoleIncrement(*update);
-    write->needsNoState = !with.siblings && !counted;
+    write->needsNoValue = !with.siblings && !counted;
     auto answer = [reply, ports, with, key = request.key, counted](const RequestResult<PutResponse>& result) {
         JsonWriter json(1024);
         const int status = result ? beginWritten(json, *result, key, {}, with, ports)

@@ -88,6 +88,7 @@ void write(const WritePorts& all, ApiRequest& request, WriteContent given, const
 
     const AnswerParts with{.siblings = write.increment || request.parameters.has(parameter::returned),
                            .trace = write.options.wantsTrace};
+    write.needsNoValue = !with.siblings;
     write.wantsOwnContext = !with.siblings && !write.replacesAll;
     PutCallback done = [reply, ports, key = request.key, sent = write.context,
                         with](const RequestResult<PutResponse>& result) {

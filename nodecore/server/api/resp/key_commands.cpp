@@ -103,6 +103,7 @@ void writeValue(const RespPorts& ports, const QByteArray& name, SiblingSet::Cont
     request.replacesAll = true;
     request.needsMajority = request.content && precondition != Precondition::None; // DEL's only counts
     request.ttl = ttl;
+    request.needsNoValue = true;
     ports.keys.put(std::move(request), std::move(done));
 }
 

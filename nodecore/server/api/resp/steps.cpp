@@ -73,7 +73,7 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
     CellUpdate update{.keys = call.ports.keys,
                       .key = {},
                       .isInLine = call.isInLine,
-                      .needsNoState = true,
+                      .needsNoValue = true,
                       .isCondition = steps.size() == 1 && steps.front().spec->isCondition,
                       .connection = call.session.id,
                       .isLong = steps.size() > mostStepsInline,

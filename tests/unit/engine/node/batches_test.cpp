@@ -35,6 +35,25 @@ private Q_SLOTS:
         QCOMPARE(cluster.sent<wire::WriteRequest>() + cluster.sent<wire::ReadRequest>(), 0);
     }
 
+    void aFullDiskTakesTheDeletesOfABatchWithValues()
+    {
+        BusyCluster cluster;
+        cluster.beginPuts();
+        cluster.runFor(10ms);
+        cluster.disk(1).becomeReadOnly(QStringLiteral("full"));
+        const std::vector<RequestResult<PutResponse>> earlier = std::exchange(cluster.written, {});
+        for (int i = 0; i < keys; ++i) {
+            const auto content = i % 2 == 0 ? SiblingSet::Content() : "new";
+            cluster.beginPut(
+                {keyOf(nameOf(i)), content, earlier[size_t(i)]->siblings.context(), {.quorum = 3}});
+        }
+        cluster.runFor(10ms);
+        QCOMPARE(cluster.acknowledged(), keys / 2);
+        QCOMPARE(cluster.store(1).totals().live, quint64{keys / 2});
+        QCOMPARE(cluster.sent<wire::WriteBatchRequest>(), 4);
+        QCOMPARE(cluster.sent<wire::WriteRequest>(), 0);
+    }
+
     void eachPeerGetsItsShareOfABatchInOneMessage()
     {
         BusyCluster cluster(6);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An update or a read of a large set moves few bytes between nodes. In virtual time.
 #include "nodecore/engine/request/update_request.h"
-#include "nodecore/engine/version/crdt/delta.h"
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/delta.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QTest>
@@ -38,7 +38,7 @@ public:
         crdt::Update update{.type = crdt::Type::Set};
         for (const QByteArray& name : names)
             update.changes.push_back({crdt::Change::Verb::Put, {name}});
-        PutRequest write{.key = key, .content = {}, .context = {}, .options = options, .needsNoState = true};
+        PutRequest write{.key = key, .content = {}, .context = {}, .options = options, .needsNoValue = true};
         setUpdate(write, update);
         node(through).requests().put(std::move(write), [this](const RequestResult<PutResponse>& result) {
             acknowledged += result && result->siblings.siblingCount() == 1 ? 1 : 0;
@@ -200,20 +200,20 @@ private Q_SLOTS:
         cluster.runFor(50ms);
         const crdt::Update update{.type = crdt::Type::Set, .changes = {{crdt::Change::Verb::Put, {"new"}}}};
         const quint64 hash = recordHash(cluster.key, cluster.copyOn(0));
-        const QByteArray delta = crdt::deltaOf(
-            {before.allSiblings().front().checksum, update.encoded(), hash}, held(), cluster.copyOn(0));
-        const auto isExact = [&](const crdt::Rebuilt& whole) {
+        const QByteArray delta = deltaOf({before.allSiblings().front().checksum, update.encoded(), hash},
+                                         held(), cluster.copyOn(0));
+        const auto isExact = [&](const Rebuilt& whole) {
             return whole.bytes == cluster.copyOn(0) && whole.set == held() && whole.hash == hash;
         };
-        QVERIFY(isExact(crdt::applyDelta(cluster.key, delta, before).value()));
-        QVERIFY(!crdt::applyDelta(cluster.key, delta, held()));
-        QVERIFY(!crdt::applyDelta(keyOf("other"), delta, before));
+        QVERIFY(isExact(applyDelta(cluster.key, delta, before).value()));
+        QVERIFY(!applyDelta(cluster.key, delta, held()));
+        QVERIFY(!applyDelta(keyOf("other"), delta, before));
         for (qsizetype at = 0; at < delta.size(); ++at) {
             QByteArray damaged = delta;
             damaged[at] = char(damaged[at] ^ 1);
-            const std::optional<crdt::Rebuilt> set = crdt::applyDelta(cluster.key, damaged, before);
+            const std::optional<Rebuilt> set = applyDelta(cluster.key, damaged, before);
             QVERIFY(!set || isExact(*set));
-            QVERIFY(!crdt::applyDelta(cluster.key, delta.left(at), before));
+            QVERIFY(!applyDelta(cluster.key, delta.left(at), before));
         }
     }
 };

@@ -102,7 +102,7 @@ std::vector<Pinned> forwards()
     renewal.seenRenewal = 400;
     renewal.needsMajority = true;
     renewal.began = 6;
-    renewal.forwarder = {.asksOnlyForRepeat = true, .needsNoState = true};
+    renewal.forwarder = {.asksOnlyForRepeat = true, .needsNoValue = true};
     ForwardReply shown = forwardReply();
     shown.shownAt = WallTime{7};
     return {
@@ -120,7 +120,7 @@ std::vector<Pinned> forwards()
         {renewal,
          "0500000000000000a100000000000000a2000000b100000000000000b2016b010176010000000000000003ac02000000"
          "0000000004020100000000000000000501046f6e6365d233da92bdfaef9000003325230e1f2855050201000000000000"
-         "0000060100000000000000d1ac020190032470d94e0c8d9c6400010001"},
+         "000000060100000000000000d1ac02019003d91df782d6b5791c00010001"},
         {forwardReply(),
          "0600000000000000a100000000000000a200000000000000a301070466756c6c0100000000000000d1ac020373657403"
          "020000000000000001010000000000000004010102fa0103776879018402070000000000000005010000000000000006"
