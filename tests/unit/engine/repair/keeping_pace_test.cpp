@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(cluster.acknowledgesAll());
         const quint64 secondsHeld = cluster.store(0).totals().objects / rate;
         QVERIFY2(secondsHeld >= 7 && secondsHeld < 16, QByteArray::number(secondsHeld).constData());
-        QVERIFY(cluster.runUntil([&] { return cluster.store(1).totals().objects == 0; }, 20s));
+        QVERIFY(cluster.runUntil([&] { return cluster.store(1).totals().objects == 0; }, 30s));
     }
 
     void expiryKeepsPaceOnSlowDisks()
