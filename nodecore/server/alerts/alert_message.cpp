@@ -67,7 +67,8 @@ QList<ChatItem> chatItemsOf(const QList<AlertEvent>& events)
     QList<ChatItem> items;
     for (const AlertEvent& event : events) {
         const auto same = std::ranges::find_if(items, [&event](const ChatItem& item) {
-            return item.event.turn == event.turn && item.event.time == event.time &&
+            return (item.event.turn == AlertTurn::Ended) == (event.turn == AlertTurn::Ended) &&
+                   item.event.time == event.time &&
                    item.event.alert.finding.identity() == event.alert.finding.identity();
         });
         if (same == items.end())
