@@ -18,14 +18,15 @@ QList<Episode> mergeEpisodes(const std::map<QString, NodeHistory>& members)
         all += history.episodes;
     std::ranges::stable_sort(all, {}, [](const Episode& episode) { return episode.finding.since; });
     QList<Episode> merged;
-    QHash<QString, qsizetype> latest; // places in merged, by identity
+    QHash<QString, qsizetype> latest; // places in merged, by severity and identity
     for (const Episode& episode : std::as_const(all)) {
-        const qsizetype place = latest.value(episode.finding.identity(), -1);
+        const QString kind = textOf(episode.finding.severity) + episode.finding.identity();
+        const qsizetype place = latest.value(kind, -1);
         if (place >= 0 && merged.at(place).touches(episode)) {
             merged[place].join(episode);
             continue;
         }
-        latest.insert(episode.finding.identity(), merged.size());
+        latest.insert(kind, merged.size());
         merged.append(episode);
     }
     std::ranges::stable_sort(merged, std::greater(), &Episode::until);

@@ -75,12 +75,15 @@ bool Evidence::isUp(const QString& node) const
 
 QDateTime Evidence::missedSince(const QStringList& nodes) const
 {
-    qint64 longest = -1;
-    for (const NodeReport& report : snapshot.reports) {
-        for (const QString& node : nodes)
+    std::optional<qint64> ofAll;
+    for (const QString& node : nodes) {
+        qint64 longest = -1;
+        for (const NodeReport& report : snapshot.reports)
             longest = std::max(longest, report.silentMs.value(node, -1));
+        if (longest >= 0)
+            ofAll = std::min(ofAll.value_or(longest), longest);
     }
-    return longest < 0 ? QDateTime() : snapshot.now.addMSecs(-longest);
+    return ofAll ? snapshot.now.addMSecs(-*ofAll) : QDateTime();
 }
 
 QList<PortProbe> Evidence::probesOf(QLatin1StringView port) const

@@ -20,7 +20,7 @@ public:
     const ManagedNode* managed(const QString& node) const;
     // The node has sent a report, or a node that has sent one reaches it.
     bool isUp(const QString& node) const;
-    // The earliest time at which the nodes have missed one of these; invalid if none says.
+    // The time at which the last of these nodes was first missed; invalid if none says.
     QDateTime missedSince(const QStringList& nodes) const;
 
     // Those of all reports. port: a name of client_port.

@@ -95,6 +95,7 @@ std::optional<QList<T>> listFrom(const QJsonValue& array, qsizetype most,
 bool Episode::touches(const Episode& other) const
 {
     return finding.code == other.finding.code && finding.subjects == other.finding.subjects &&
+           finding.severity == other.finding.severity &&
            until.secsTo(other.finding.since) <= longestBreak.count() &&
            other.until.secsTo(finding.since) <= longestBreak.count();
 }
@@ -103,7 +104,7 @@ void Episode::join(const Episode& other)
 {
     const QDateTime since = std::min(finding.since, other.finding.since);
     const bool isPlanned = finding.isPlanned && other.finding.isPlanned;
-    if (std::pair(other.finding.severity, other.until) >= std::pair(finding.severity, until))
+    if (other.until >= until)
         finding = other.finding;
     finding.since = since;
     finding.isPlanned = isPlanned;

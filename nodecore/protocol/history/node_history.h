@@ -17,16 +17,16 @@ inline constexpr QLatin1StringView findings("findings");
 inline constexpr QLatin1StringView figures("figures"); // also the parameter that leaves them out
 } // namespace history_word
 
-// A finding from its begin to its end.
+// A finding from its begin to its end, or for as long as it had one severity.
 struct Episode {
     // A finding that returns within this time continues its episode.
     static constexpr std::chrono::seconds longestBreak{60};
 
-    Finding finding; // as it was last at its gravest; planned only if it always was
+    Finding finding; // as it was last; planned only if it always was
     QDateTime until; // UTC; when the finding was last known to hold
     bool isOpen = false;
 
-    // True if both are about the same thing, with at most longestBreak between them.
+    // True if both are about the same thing and as grave, with at most longestBreak between them.
     bool touches(const Episode& other) const;
     // Makes one episode of both. REQUIRES: touches(other).
     void join(const Episode& other);

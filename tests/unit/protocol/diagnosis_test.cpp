@@ -125,7 +125,7 @@ private Q_SLOTS:
     void twoDeadServersAreOneFindingWithTheirEffect()
     {
         Shop shop;
-        shop.lose(4, State::Unknown);
+        shop.lose(4, State::Unknown, 600'000);
         shop.lose(5, State::Unknown);
         shop.fail({.strictKeys = slotCount * 3 / 10, .ranges = 100});
         for (const ClusterHealth& health : {shop.ofManager(), shop.ofNodes()}) {

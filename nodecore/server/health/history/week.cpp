@@ -37,8 +37,7 @@ auto importanceOf(const Episode& episode)
 
 bool differsInKind(const Episode& before, const Episode& after)
 {
-    return before.isOpen != after.isOpen || before.finding.severity != after.finding.severity ||
-           before.finding.isPlanned != after.finding.isPlanned;
+    return before.isOpen != after.isOpen || before.finding.isPlanned != after.finding.isPlanned;
 }
 
 } // namespace
@@ -62,6 +61,11 @@ QList<Episode> Week::observe(const QList<Finding>& findings, const QDateTime& no
         Episode seen{.finding = finding, .until = now, .isOpen = true};
         if (!finding.since.isValid() || finding.since > now) // the leader's clock may be ahead
             seen.finding.since = now;
+        for (const Episode& old : std::as_const(episodes)) {
+            if (old.finding.severity != finding.severity && old.finding.code == finding.code &&
+                old.finding.subjects == finding.subjects)
+                seen.finding.since = std::clamp(old.until, seen.finding.since, now);
+        }
         const auto known =
             std::ranges::find_if(episodes, [&](const Episode& old) { return old.touches(seen); });
         holds[known - episodes.begin()] = true;

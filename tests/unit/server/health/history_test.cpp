@@ -133,16 +133,27 @@ private Q_SLOTS:
         QCOMPARE(summaryOf(week.history().episodes), u"n2 0-10; n2 360-360 open"_s);
     }
 
-    void aFindingThatFlapsIsOneEpisodeAtItsGravest()
+    void aFindingThatFlapsIsOneEpisode()
     {
         Week week;
         for (qint64 ms = 0; ms <= 10 * minute; ms += 20'000) {
-            const auto severity = ms == minute ? FindingSeverity::Critical : FindingSeverity::Warning;
-            week.observe({down(u"n2"_s, ms, severity)}, after(ms));
+            week.observe({down(u"n2"_s, ms)}, after(ms));
             week.observe({}, after(ms + 5000));
         }
         QCOMPARE(summaryOf(week.history().episodes), u"n2 0-10"_s);
-        QCOMPARE(week.history().episodes.first().finding.effect, u"critical"_s);
+    }
+
+    void aFindingIsCriticalOnlyForAsLongAsItWas()
+    {
+        Week week;
+        for (qint64 ms = 0; ms <= 10 * minute; ms += 5000) {
+            const bool isCritical = ms > 4 * minute && ms <= 6 * minute;
+            week.observe(
+                {down(u"n2"_s, 0, isCritical ? FindingSeverity::Critical : FindingSeverity::Warning)},
+                after(ms));
+        }
+        QCOMPARE(summaryOf(week.history().episodes), u"n2 0-4; n2 4-6; n2 6-10 open"_s);
+        QCOMPARE(week.history().episodes.at(1).finding.effect, u"critical"_s);
     }
 
     void manySlightFindingsDoNotPushOutTheOutage()
