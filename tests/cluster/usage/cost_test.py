@@ -27,12 +27,12 @@ class Cost(Usage):
         self.assertEqual(replies, [1, 1, 1, 1, [b"a", b"c"]])
 
     def test_reads_behind_a_write_wait_for_a_slow_client(self):
-        node, client = self.alone("--client-memory", 64)
+        node, client = self.alone()
         value = b"v" * 1_000_000
-        client.send(["SET", "k", value], *[["GET", "k"]] * 100)  # more than --client-memory
+        client.send(["SET", "k", value], *[["GET", "k"]] * 400)  # more than --client-memory
         wait_for("the value is stored", lambda: Resp(self.box, node.redis)("EXISTS", "k") == 1)
         self.assertEqual(client.reply(), "+OK")
-        self.assertEqual([reply[:200] for _ in range(100) if (reply := client.reply()) != value], [])
+        self.assertEqual([reply[:200] for _ in range(400) if (reply := client.reply()) != value], [])
 
     def test_a_waiting_command_keeps_the_protocol_in_which_it_was_sent(self):
         _, client = self.alone()
