@@ -40,6 +40,7 @@ public:
         return m_under.scanPrefix(wanted);
     }
     bool writesBlindly(SideTable table) const override { return m_under.writesBlindly(table); }
+    void finalizeFormat() override { m_under.finalizeFormat(); }
     quint64 hashOf(Slot slot, const Key& key, const QByteArray& bytes) override
     {
         return m_under.hashOf(slot, key, bytes);

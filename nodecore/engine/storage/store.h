@@ -226,6 +226,8 @@ public:
     // True if a write to the table does not read the entry that it replaces, so damage cannot refuse it. No
     // release that is older than this promise can open such a store.
     virtual bool writesBlindly(SideTable /*table*/) const { return false; }
+    // Lets the store use formats that the previous release cannot open. Call this after each opening.
+    virtual void finalizeFormat() {}
     // Returns recordHash(key, bytes). A store may remember it for an object that it has just committed.
     virtual quint64 hashOf(Slot slot, const Key& key, const QByteArray& bytes);
 

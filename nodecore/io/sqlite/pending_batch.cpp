@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/pending_batch.h"
 
 #include "nodecore/io/sqlite/tables/journal_codec.h"
+#include "nodecore/io/sqlite/tables/patch.h"
 #include "nodecore/io/sqlite/tables/prefetch.h"
 
 #include <algorithm>
@@ -37,6 +38,8 @@ PendingBatch pendingBatch(WriteBatch batch, Store::WriteDone done)
 }
 
 namespace {
+
+constexpr qsizetype mostJournalPatchBytes = 8192;
 
 void sumUp(PendingChange& pending)
 {
@@ -81,7 +84,13 @@ GroupRow journalRowOf(std::vector<PendingBatch>& group)
     for (PendingBatch& batch : group) {
         for (PendingChange& pending : batch.changes) {
             sumUp(pending);
-            encoder.add(pending.change);
+            Change& change = pending.change;
+            const QByteArray patch = pending.mayBePatched ? patchOf(pending.previous.bytes, change.next.bytes,
+                                                                    mostJournalPatchBytes)
+                                                          : QByteArray();
+            change.isPatched = !patch.isEmpty();
+            row.patchedBytes += change.isPatched ? change.next.bytes.size() : 0;
+            encoder.add(change, patch);
         }
     }
     if (!encoder.isEmpty())
@@ -103,7 +112,9 @@ CommittedRow takeCommittedRow(std::vector<PendingBatch>& group, quint64 seq, qsi
                                    .name = std::move(change.name),
                                    .next = change.next,
                                    .delta = change.delta,
-                                   .replacedWeight = change.replacedWeight});
+                                   .replacedWeight = change.replacedWeight,
+                                   .isPatched = change.isPatched});
+            row.patchedBytes += change.isPatched ? change.next.bytes.size() : 0;
             row.bytesToFree += std::max<qint64>(0, pending.previous.bytes.size() - change.next.bytes.size());
         }
     }

@@ -15,6 +15,7 @@ struct PendingChange {
     std::optional<quint64> previousHash = {}; // its recordHash(), if the memtable knows it
     quint64 hash = 0;                         // that of the new value; 0 if there is none, or it is unknown
     bool isSeldomRead = false;
+    bool mayBePatched = false; // see Change::isPatched
 };
 
 struct PendingBatch {
@@ -34,6 +35,7 @@ struct GroupRow {
     QByteArray bytes; // empty if the group changes nothing
     bool storesValue = false;
     bool needsSync = false;
+    qsizetype patchedBytes = 0; // of the values that it has as patches, which a fold may write whole
 };
 // An upper bound for the size of the group's row, which costs little to compute.
 qsizetype mostRowBytesOf(const std::vector<PendingBatch>& group);
@@ -44,8 +46,9 @@ GroupRow journalRowOf(std::vector<PendingBatch>& group);
 struct CommittedRow {
     quint64 seq = 0;
     qsizetype bytes = 0;
-    size_t sheets = 0;      // 0: it is in the main database
-    qint64 bytesToFree = 0; // by which its values are shorter than those that they replace
+    size_t sheets = 0;          // 0: it is in the main database
+    qint64 bytesToFree = 0;     // by which its values are shorter than those that they replace
+    qsizetype patchedBytes = 0; // see GroupRow
     std::vector<Change> changes = {};
 };
 // Takes the names of the changes. Call journalRowOf() first.

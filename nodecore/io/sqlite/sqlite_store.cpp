@@ -304,6 +304,7 @@ void SqliteStore::stage(PendingChange& change)
         change.entry = &entryWithoutRead(change.change);
     change.previous = change.entry->latest();
     change.previousHash = change.entry->hashOf(change.previous.bytes);
+    change.mayBePatched = isSlot(change.change.area) && !change.replacesDamaged && m_writer->takesPatches();
     if (change.isSeldomRead)
         change.entry->markSeldomRead();
     if (change.change.next.present)

@@ -82,6 +82,7 @@ public:
         return pageOf(MergedScan::Version::Durable, wanted);
     }
     bool writesBlindly(SideTable table) const override { return isLargeTable(areaOf(table)); }
+    void finalizeFormat() override { m_writer->finalizeFormat(); }
     quint64 hashOf(Slot slot, const Key& key, const QByteArray& bytes) override;
     void preload(Preload request) override;
     bool isSlow() const override { return m_preloads && m_preloads->isSlow(); }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/writer.h"
 
+#include "nodecore/io/sqlite/tables/schema.h"
+
 #include <QFileInfo>
 
 namespace ringmaster {
@@ -149,10 +151,10 @@ void Writer::closeConnection()
 
 void Writer::commit(std::vector<PendingBatch> batches)
 {
-    const auto [bytes, storesValue, needsSync] = journalRowOf(batches);
+    const auto [bytes, storesValue, needsSync, patchedBytes] = journalRowOf(batches);
     quint64 seq = 0;
     if (!bytes.isEmpty()) {
-        if (Result<void> room = checkRoom(storesValue, bytes.size()); !room)
+        if (Result<void> room = checkRoom(storesValue, bytes.size() + patchedBytes); !room)
             return fail(room.error(), std::move(batches));
         const bool isSynced = needsSync || m_options.durability == Durability::Fsync || m_sheets->hasMark();
         Result<void> done = appendToJournal(bytes, isSynced);
@@ -160,7 +162,7 @@ void Writer::commit(std::vector<PendingBatch> batches)
             // The log has used all its blocks. After a checkpoint it starts at its beginning again.
             done = tryCheckpoint();
             if (done)
-                done = checkRoom(storesValue, bytes.size());
+                done = checkRoom(storesValue, bytes.size() + patchedBytes);
             if (done)
                 done = appendToJournal(bytes, isSynced);
         }
@@ -308,6 +310,27 @@ void Writer::reviewSheets()
     }
 }
 
+// Earlier releases look only at the file's header, which a transaction does not reach before the log is
+// copied. No patch is written until the header keeps them out.
+void Writer::raiseSchema()
+{
+    if (!m_wantsPatches || m_takesPatches || m_state != State::Ok || m_options.now() < m_noRaiseBefore)
+        return;
+    m_noRaiseBefore = m_options.now() + m_options.recoveryInterval;
+    WriteAheadLog& log = m_workspace->log;
+    const Result<bool> isRaised =
+        log.setSync(WriteAheadLog::Sync::AtCheckpoints)
+            .and_then([this] {
+                return m_workspace->connection->execute(
+                    QStringLiteral("PRAGMA user_version=%1").arg(schemaWithPatches));
+            })
+            .and_then([&log] { return log.checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile); });
+    m_volume.holdAgain(bytesToHold(0), *m_workspace->freePages);
+    m_takesPatches = isRaised.value_or(false);
+    if (!isRaised)
+        pauseOrFail(isRaised.error());
+}
+
 // On a full disk, commits may still find space; otherwise they report the error.
 void Writer::pauseOrFail(const Error& error)
 {
@@ -324,6 +347,7 @@ void Writer::workBetween(bool idle)
     const bool mayGiveBack = idle && (hasPaused || !m_merges->hasWork());
     const bool isResting = mayGiveBack && (hasPaused || !m_workspace->freePages->hasExcess());
     reviewSheets();
+    raiseSchema();
     mergeWhatIsDue();
     // A retired sheet file takes space and makes a relaxed store sync.
     const bool freesSheets = m_sheets->isRetired() && !m_sheets->canDrop();

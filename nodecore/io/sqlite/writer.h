@@ -48,6 +48,9 @@ public:
     // See StoreHealth.
     bool isNearlyFull() const { return m_isNearlyFull; }
     bool isReserveLow() const { return m_isReserveLow; }
+    // Raises the schema after the next commit that leaves room for it. See Store::finalizeFormat().
+    void finalizeFormat() { m_wantsPatches = true; }
+    bool takesPatches() const { return m_takesPatches; }
     // For a writer without a thread: commits the next group, if there is one, and does some background work.
     void step() { work(std::chrono::milliseconds(0)); }
     // Waits until everything is committed, reported and folded. The connection remains open until the writer
@@ -80,6 +83,7 @@ private:
     // Work between commits
     std::optional<std::chrono::milliseconds> patience() const;
     void reviewSheets();
+    void raiseSchema();
     void workBetween(bool idle);
     void foldWhatIsDue();
     Result<void> stepFold();
@@ -109,6 +113,8 @@ private:
     std::atomic<quint64> m_sheetsWritten = 0;
     std::atomic<bool> m_isNearlyFull = false;
     std::atomic<bool> m_isReserveLow = false;
+    std::atomic<bool> m_wantsPatches = false;
+    std::atomic<bool> m_takesPatches = false;
     std::promise<Result<void>> m_opened;
     std::promise<void> m_done;
     std::promise<void> m_mayClose;
@@ -126,6 +132,7 @@ private:
     bool m_mustShrink = false; // the file still has pages or blocks that it does not need
     bool m_wasIdle = false;    // the last wait ended without a group
     std::chrono::steady_clock::time_point m_noFoldBefore;   // after a fold that found the disk full
+    std::chrono::steady_clock::time_point m_noRaiseBefore;  // of the schema, after an attempt
     std::chrono::steady_clock::time_point m_nextSpaceCheck; // next check whether a full disk has space again
     quint64 m_nextSeq;
     State m_state = State::Ok;

@@ -3,6 +3,7 @@
 
 #include "nodecore/base/mutant.h"
 #include "nodecore/io/sqlite/segments/packing.h"
+#include "nodecore/io/sqlite/tables/patch.h"
 
 #include <QSqlError>
 
@@ -107,8 +108,16 @@ Result<Value> BlobTables::valueOf(const Entry& entry)
     if (entry.largeRow == 0)
         return Value{true, entry.live,
                      entry.isPacked ? unpacked(entry.bytes, entry.size) : entry.bytes.toByteArray()};
+    return rowOf(entry).transform([&](QByteArray row) {
+        std::optional<QByteArray> bytes = entry.isPatched() ? patched(row, entry.bytes) : std::move(row);
+        return Value{true, entry.live, bytes ? *std::move(bytes) : damagedBytes(entry.size)};
+    });
+}
+
+Result<QByteArray> BlobTables::rowOf(const Entry& entry)
+{
     return largeValues.read(entry.largeRow).transform([&](QByteArray bytes) {
-        return Value{true, entry.live, entry.isPacked ? unpacked(bytes, entry.size) : std::move(bytes)};
+        return entry.isPacked ? unpacked(bytes, entry.rowSize) : std::move(bytes);
     });
 }
 

@@ -53,6 +53,8 @@ struct BlobTables {
 
     [[nodiscard]] Result<BlockReader> readBlock(RowId id);
     [[nodiscard]] Result<Value> valueOf(const Entry& entry);
+    // Returns the value in the entry's large row, without the entry's patch.
+    [[nodiscard]] Result<QByteArray> rowOf(const Entry& entry);
 
     BlobTable manifest;
     BlobTable blocks; // and the indexes of segments

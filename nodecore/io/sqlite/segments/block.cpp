@@ -4,6 +4,7 @@
 #include "nodecore/base/key.h"
 #include "nodecore/io/sqlite/segments/seal.h"
 
+#include <algorithm>
 #include <array>
 
 namespace ringmaster::segments {
@@ -14,6 +15,8 @@ constexpr quint8 presentFlag = 1;
 constexpr quint8 liveFlag = 2;
 constexpr quint8 largeFlag = 4;
 constexpr quint8 packedFlag = 8;
+constexpr quint8 patchedEntryFlag = 16;
+constexpr quint8 borrowsFlag = 32;
 
 } // namespace
 
@@ -28,7 +31,7 @@ Entry Entry::of(Place place, const Value& value)
 
 bool BlockBuilder::hasRoomFor(const Entry& entry) const
 {
-    constexpr qsizetype mostForNumbers = 24;
+    constexpr qsizetype mostForNumbers = 30;
     constexpr qsizetype mostUnused = 256;
     static_assert(sealBytes + mostForNumbers + maxNameBytes + maxInlineBytes <= maxBytes,
                   "Any entry must fit into an empty block.");
@@ -42,11 +45,14 @@ void BlockBuilder::add(const Entry& entry)
 {
     writePlace(m_directory, entry.place);
     m_directory.u8((entry.present ? presentFlag : 0) | (entry.live ? liveFlag : 0) |
-                   (entry.largeRow != 0 ? largeFlag : 0) | (entry.isPacked ? packedFlag : 0));
+                   (entry.largeRow != 0 ? largeFlag : 0) | (entry.isPacked ? packedFlag : 0) |
+                   (entry.isPatched() ? patchedEntryFlag : 0) | (entry.borrowsRow ? borrowsFlag : 0));
     m_directory.varint(static_cast<quint64>(entry.size));
     if (entry.largeRow != 0)
         m_directory.varint(entry.largeRow);
-    else if (entry.isPacked)
+    if (entry.isPatched())
+        m_directory.varint(static_cast<quint64>(entry.rowSize));
+    if (entry.isPatched() || (entry.isPacked && entry.largeRow == 0))
         m_directory.varint(static_cast<quint64>(entry.bytes.size()));
     m_values.raw(entry.bytes);
 }
@@ -92,13 +98,17 @@ bool BlockReader::read(Entry& entry)
     entry.live = (flags & liveFlag) != 0;
     entry.largeRow = (flags & largeFlag) != 0 ? m_entries.varint() : 0;
     entry.isPacked = (flags & packedFlag) != 0;
-    quint64 inBlock = 0;
+    entry.borrowsRow = (flags & borrowsFlag) != 0;
+    const bool isPatched = (flags & patchedEntryFlag) != 0;
+    const quint64 rowSize = isPatched ? m_entries.varint() : size;
+    quint64 inBlock = isPatched ? m_entries.varint() : 0;
     if (entry.largeRow == 0)
         inBlock = entry.isPacked ? m_entries.varint() : size;
-    if (m_entries.failed() || size > quint64{maxBatchBytes} ||
+    if (m_entries.failed() || std::max(size, rowSize) > quint64{maxBatchBytes} ||
         inBlock > static_cast<quint64>(m_values.size()))
         return false;
     entry.size = static_cast<qsizetype>(size);
+    entry.rowSize = static_cast<qsizetype>(rowSize);
     entry.bytes = m_values.first(static_cast<qsizetype>(inBlock));
     m_values = m_values.sliced(entry.bytes.size());
     return true;

@@ -2,8 +2,9 @@
 // A block: some records in order, which are stored and read together.
 //
 //   block = length:u16, the same length:u16, directory (sealed), value...
-//   entry = area:var, name:bytes, flags:u8 (1 present, 2 live, 4 large, 8 packed), size:var,
-//           row:var (if large), packed size:var (if packed and not large)
+//   entry = area:var, name:bytes, flags:u8 (1 present, 2 live, 4 large, 8 packed, 16 patched, 32 borrows),
+//           size:var, row:var (if large), packed size:var (if packed and not large),
+//           size of the row's value:var and size of the patch:var (if patched)
 //
 // The seal covers only the directory of entries. Values have checksums of their own, so a damaged value costs
 // one key, which the engine repairs.
@@ -25,10 +26,15 @@ struct Entry {
     bool live = false;
     bool isPacked = false;     // see packing.h
     qsizetype size = 0;        // of the value, unpacked
-    QByteArrayView bytes = {}; // as stored; empty if the value has a row of its own
+    QByteArrayView bytes = {}; // as stored; if the value has a row of its own, empty or a patch of that row
     RowId largeRow = 0;        // 0: it has none
+    qsizetype rowSize = 0;     // of the value in that row, unpacked
+    // An older version of the record owns the row. Each row has one owner, and is deleted when a merge drops
+    // the owner and keeps no version that needs the row.
+    bool borrowsRow = false;
 
     static Entry of(Place place, const Value& value);
+    bool isPatched() const { return largeRow != 0 && !bytes.isEmpty(); }
     qsizetype weight() const { return weightOf(place.name, size); }
 };
 

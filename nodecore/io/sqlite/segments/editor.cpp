@@ -3,6 +3,7 @@
 
 #include "nodecore/io/sqlite/segments/lookup.h"
 #include "nodecore/io/sqlite/segments/packing.h"
+#include "nodecore/io/sqlite/tables/patch.h"
 
 namespace ringmaster::segments {
 
@@ -79,6 +80,32 @@ Result<Value> Editor::storedBefore(const Change& change)
     return stored;
 }
 
+// The patch is made from what the row really holds, so it also mends a damaged row.
+Result<bool> Editor::putAsPatch(const Change& change, size_t stripe)
+{
+    if (!change.isPatched || m_hasMetDamage || change.next.bytes.size() <= maxInlineBytes)
+        return false;
+    const Result<FoundEntry> old = findEntry(m_tables, *m_draft.stripes[stripe], {change.area, change.name});
+    const Result<QByteArray> row = old.and_then([this](const FoundEntry& found) {
+        return found.entry.largeRow != 0 ? m_tables.rowOf(found.entry) : QByteArray();
+    });
+    if (!row) {
+        m_hasMetDamage = row.error().code == ErrorCode::Damaged;
+        return std::unexpected(row.error());
+    }
+    const QByteArray patch = patchOf(*row, change.next.bytes, maxInlineBytes);
+    if (patch.isEmpty())
+        return false;
+    Entry entry = old->entry;
+    editStripe(stripe).deadBytes += weightOf(change.name, entry.bytes.size());
+    entry.live = change.next.live;
+    entry.size = change.next.bytes.size();
+    entry.bytes = patch;
+    entry.rowSize = row->size();
+    entry.borrowsRow = true;
+    return add(entry, stripe).transform([] { return true; });
+}
+
 Result<void> Editor::put(const Change& change)
 {
     Entry entry = Entry::of({change.area, change.name}, change.next);
@@ -88,6 +115,8 @@ Result<void> Editor::put(const Change& change)
     const Result<Value> stored = storedBefore(change);
     if (!stored || (stored->present && *stored == change.next))
         return stored.transform([](const Value&) {});
+    if (const Result<bool> isPut = putAsPatch(change, stripe); !isPut || *isPut)
+        return isPut.transform([](bool) {});
     if (isSlot(change.area)) {
         editStripe(stripe).deadBytes += change.replacedWeight.value_or(weightOf(change.name, *stored)) +
                                         (entry.present ? 0 : entry.weight());
@@ -103,6 +132,11 @@ Result<void> Editor::put(const Change& change)
         if (Result<void> done = m_tables.largeValues.insert(entry.largeRow, bytes); !done)
             return done;
     }
+    return add(entry, stripe);
+}
+
+Result<void> Editor::add(const Entry& entry, size_t stripe)
+{
     if (!m_open || m_open->stripe != stripe) {
         if (Result<void> ended = endSegment(); !ended)
             return ended;

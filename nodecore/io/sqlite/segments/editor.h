@@ -45,6 +45,9 @@ private:
         , m_draft(*shared.current())
     {}
     Result<Value> storedBefore(const Change& change);
+    // Returns false, and stores nothing, unless the record has a large row that is nearly its new value.
+    Result<bool> putAsPatch(const Change& change, size_t stripe);
+    Result<void> add(const Entry& entry, size_t stripe);
     Result<void> endSegment();
     Result<void> commit();
 
@@ -60,7 +63,7 @@ private:
     SharedManifest& m_shared;
     RowId m_lastBlockId = 0;
     RowId m_lastLargeId = 0;
-    bool m_hasMetDamage = false; // in storedBefore(), which then looks nothing up any more
+    bool m_hasMetDamage = false; // in a look-up; put() then makes no more of them
     Manifest m_draft;
     // Of the running transaction:
     std::map<size_t, Stripe*> m_edited; // those of m_draft that no reader knows yet

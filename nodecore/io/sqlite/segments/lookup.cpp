@@ -43,6 +43,13 @@ bool mayHold(const Stripe& stripe, Place place)
 
 Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place, BlockCache* cache)
 {
+    return findEntry(tables, stripe, place, cache).and_then([&](const FoundEntry& found) {
+        return tables.valueOf(found.entry);
+    });
+}
+
+Result<FoundEntry> findEntry(BlobTables& tables, const Stripe& stripe, Place place, BlockCache* cache)
+{
     for (const Segment* const segment : candidatesFor(stripe, place)) {
         const RowId id = segment->blockOf(place);
         if (id == segment->id())
@@ -54,10 +61,10 @@ Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place, BlockC
             if (!block->read(entry))
                 return tables.blocks.damaged(id);
             if (entry.place == place)
-                return tables.valueOf(entry);
+                return FoundEntry{*std::move(block), entry};
         }
     }
-    return Value();
+    return FoundEntry();
 }
 
 } // namespace ringmaster::segments

@@ -15,4 +15,12 @@ bool mayHold(const Stripe& stripe, Place place);
 [[nodiscard]] Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place,
                                  BlockCache* cache = nullptr);
 
+struct FoundEntry {
+    BlockReader block; // owns the bytes of the entry
+    Entry entry;       // not present if there is no version
+};
+// The same without reading the value.
+[[nodiscard]] Result<FoundEntry> findEntry(BlobTables& tables, const Stripe& stripe, Place place,
+                                           BlockCache* cache = nullptr);
+
 } // namespace ringmaster::segments

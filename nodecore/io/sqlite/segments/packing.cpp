@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/segments/packing.h"
 
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/io/sqlite/tables/change.h"
 
 #include <QtEndian>
 
@@ -57,7 +58,7 @@ QByteArray unpacked(QByteArrayView bytes, qsizetype size)
                                                      frame.data(), size_t(frame.size()))))
             return value;
     }
-    return value.fill('\xFF');
+    return damagedBytes(size);
 }
 
 } // namespace ringmaster::segments

@@ -13,8 +13,7 @@ namespace ringmaster::segments {
 // Returns no bytes if packing would save less than an eighth.
 QByteArray packed(QByteArrayView value);
 
-// Returns `size` bytes. If the packed bytes are damaged, all of these are FF. No checksum of the engine
-// accepts that, so the damage costs one record, like damage to a value that is not packed.
+// Returns `size` bytes, which are damagedBytes() if the packed bytes are damaged.
 QByteArray unpacked(QByteArrayView bytes, qsizetype size);
 
 } // namespace ringmaster::segments

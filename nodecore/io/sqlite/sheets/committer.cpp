@@ -117,13 +117,14 @@ void Committer::release(size_t sheets)
 bool Committer::isReportDue() const
 {
     const size_t news = std::max(m_report.sheetsWritten, m_report.rows.size());
-    return m_state != State::Running || news >= m_awaitedSheets;
+    return m_state != State::Running || news >= m_awaitedSheets ||
+           (!m_report.rows.empty() && 2 * m_backlog >= m_settings.sheets.mostBacklog);
 }
 
 Committer::Report Committer::takeReport()
 {
     for (const CommittedRow& row : m_report.rows)
-        m_backlog -= row.sheets;
+        m_backlog -= row.sheets + sheetsFor(row.patchedBytes);
     m_report.isPaused = m_state != State::Running;
     return std::exchange(m_report, {});
 }
@@ -216,7 +217,7 @@ Result<void> Committer::commit(std::vector<PendingBatch>& batches)
     m_settings.commitMark->advance(m_rows.back());
     // The owner must hear of the commit before it hears of its fold.
     m_mailbox.post({WriterEvent::Kind::Committed, std::exchange(batches, {}), seq, {}});
-    handOver(sheets);
+    handOver(sheets, sheetsFor(row.patchedBytes));
     return {};
 }
 
@@ -237,12 +238,13 @@ Result<void> Committer::sync()
     });
 }
 
-// Counts the sheets, and gives the writer the rows if they are synced.
-void Committer::handOver(size_t sheetsWritten)
+// Counts the sheets, and gives the writer the rows if they are synced. The backlog bounds the memory and the
+// disk space that the rows' fold needs, so it includes the sheets that patches have saved.
+void Committer::handOver(size_t sheetsWritten, size_t sheetsSaved)
 {
     std::unique_lock lock(m_mutex);
     m_freeSheets -= sheetsWritten;
-    m_backlog += sheetsWritten;
+    m_backlog += sheetsWritten + sheetsSaved;
     m_report.sheetsWritten += sheetsWritten;
     if (m_unsyncedSheets == 0) {
         std::ranges::move(m_rows, std::back_inserter(m_report.rows));

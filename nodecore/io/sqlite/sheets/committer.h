@@ -67,7 +67,7 @@ private:
     Result<void> commit(std::vector<PendingBatch>& batches);
     bool hasRoomFor(const std::vector<PendingBatch>& batches);
     Result<void> sync();
-    void handOver(size_t sheetsWritten);
+    void handOver(size_t sheetsWritten, size_t sheetsSaved = 0);
     void pause(std::optional<Error> error);
     bool isReportDue() const;
     Report takeReport();

@@ -107,6 +107,13 @@ inline qsizetype weightOf(QByteArrayView name, const Value& value)
     return value.present ? weightOf(name, value.bytes.size()) : 0;
 }
 
+// Stands for a value that cannot be read. No checksum of the engine accepts it, so it costs one record, which
+// the engine repairs.
+inline QByteArray damagedBytes(qsizetype size)
+{
+    return {size, '\xFF'};
+}
+
 // A record returned by a scan.
 struct Row {
     Area area = 0;
@@ -128,6 +135,9 @@ struct Change {
     Value next;
     SummaryDelta delta;                        // zero if the area is no slot
     std::optional<qint32> replacedWeight = {}; // of the previous version; the journal does not keep it
+    // The journal has the value as a patch of the record's previous version. Between decodeJournalRow() and
+    // the end of loadStore(), next.bytes is that patch.
+    bool isPatched = false;
     friend bool operator==(const Change&, const Change&) = default;
 };
 

@@ -4,8 +4,6 @@
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/io/sqlite/tables/own_entries.h"
 
-#include <numeric>
-
 namespace ringmaster {
 
 namespace {
@@ -13,17 +11,18 @@ namespace {
 constexpr quint8 rowFormat = 1;
 constexpr quint8 presentFlag = 1;
 constexpr quint8 liveFlag = 2;
+constexpr quint8 patchedFlag = 4;
 
 quint8 packedCounts(const SummaryDelta& delta)
 {
     return static_cast<quint8>((delta.objects + 1) * 3 + (delta.live + 1));
 }
 
-quint64 checksumWith(quint64 checksum, const Change& change)
+quint64 checksumWith(quint64 checksum, const Change& change, qsizetype storedBytes, bool isPatched)
 {
     const Value& value = change.next;
-    const quint64 size = value.present ? static_cast<quint64>(2 * value.bytes.size() + 2 + value.live) : 0;
-    quint64 numbers = change.area | size << 32;
+    const quint64 size = value.present ? static_cast<quint64>(2 * storedBytes + 2 + value.live) : 0;
+    quint64 numbers = change.area | size << 32 | quint64{isPatched} << 63;
     if (isSlot(change.area))
         numbers = (numbers | quint64{packedCounts(change.delta)} << 24) ^ change.delta.hash;
     return checksumOf(change.name, checksum ^ numbers);
@@ -44,7 +43,10 @@ bool removeSeal(std::vector<Change>& changes)
         return true;
     const Change seal = std::move(changes.back());
     changes.pop_back();
-    return seal == sealOf(std::accumulate(changes.begin(), changes.end(), quint64{0}, checksumWith));
+    quint64 checksum = 0;
+    for (const Change& change : changes)
+        checksum = checksumWith(checksum, change, change.next.bytes.size(), change.isPatched);
+    return seal == sealOf(checksum);
 }
 
 Change decodeChange(ByteReader& from)
@@ -58,6 +60,7 @@ Change decodeChange(ByteReader& from)
     const quint8 flags = from.u8();
     change.next.present = flags & presentFlag;
     change.next.live = flags & liveFlag;
+    change.isPatched = change.next.present && (flags & patchedFlag) != 0;
     if (change.next.present)
         change.next.bytes = from.bytes(maxBatchBytes);
     if (!isSlot(change.area))
@@ -79,19 +82,21 @@ JournalEncoder::JournalEncoder(qsizetype sizeHint)
     m_row.u8(rowFormat);
 }
 
-void JournalEncoder::add(const Change& change)
+void JournalEncoder::add(const Change& change, QByteArrayView patch)
 {
+    const bool isPatched = !patch.isEmpty();
+    const QByteArrayView stored = isPatched ? patch : QByteArrayView(change.next.bytes);
     m_row.varint(change.area);
     m_row.bytes(change.name);
     const quint8 live = change.next.live ? liveFlag : quint8{0};
-    m_row.u8(change.next.present ? presentFlag | live : quint8{0});
+    m_row.u8(change.next.present ? presentFlag | live | (isPatched ? patchedFlag : 0) : quint8{0});
     if (change.next.present)
-        m_row.bytes(change.next.bytes);
+        m_row.bytes(stored);
     if (isSlot(change.area)) {
         m_row.u8(packedCounts(change.delta));
         m_row.u64(change.delta.hash);
     }
-    m_checksum = checksumWith(m_checksum, change);
+    m_checksum = checksumWith(m_checksum, change, stored.size(), isPatched);
     ++m_changes;
 }
 

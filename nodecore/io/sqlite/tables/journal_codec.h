@@ -5,8 +5,8 @@
 //   then for each change, to the end of the row:
 //     area   varint
 //     name   varint length, bytes
-//     flags  1 byte: 1 present, 2 live
-//     value  varint length, bytes; only if present
+//     flags  1 byte: 1 present, 2 live, 4 patched
+//     value  varint length, bytes; only if present. If patched: a patch of the previous version
 //     if the area is a slot:
 //       counts  1 byte: (objects + 1) * 3 + (live + 1) of the delta
 //       hash    8 bytes, big-endian: of the delta
@@ -27,7 +27,8 @@ public:
 
     explicit JournalEncoder(qsizetype sizeHint = 4096);
 
-    void add(const Change& change);
+    // patch: if it has bytes, the row gets them in the place of the value.
+    void add(const Change& change, QByteArrayView patch = {});
     bool isEmpty() const { return m_changes == 0; }
     qsizetype changes() const { return m_changes; }
     QByteArray take();

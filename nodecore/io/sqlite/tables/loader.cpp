@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/tables/loader.h"
 
+#include "nodecore/io/sqlite/segments/lookup.h"
 #include "nodecore/io/sqlite/tables/journal_codec.h"
+#include "nodecore/io/sqlite/tables/patch.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
+#include <QHash>
+
 #include <algorithm>
+#include <utility>
 
 namespace ringmaster {
 
@@ -74,6 +79,42 @@ Result<void> loadJournal(Connection& connection, const QString& sheetPath, Loadi
     return {};
 }
 
+// An interrupted fold may have replaced the base of a record's first patches by a later version. Those
+// patches then fail, up to the one that has this version as its result.
+Result<void> applyPatches(Connection& connection, Loading loading, LoadedStore& into)
+{
+    std::vector<Change*> changes;
+    for (LoadedStore::JournalRow& row : into.journal) {
+        for (Change& change : row.changes)
+            changes.push_back(&change);
+    }
+    if (std::ranges::none_of(changes, &Change::isPatched))
+        return {};
+    segments::BlobTables blobs(connection);
+    const Result<segments::Manifest> manifest = segments::loadManifest(blobs, loading);
+    if (!manifest)
+        return std::unexpected(manifest.error());
+    QHash<std::pair<Area, QByteArray>, Change*> newest;
+    for (Change* const change : changes) {
+        Change* const previous = std::exchange(newest[{change->area, change->name}], change);
+        if (!change->isPatched)
+            continue;
+        const QByteArray patch = change->next.bytes;
+        std::optional<QByteArray> value =
+            previous != nullptr ? patched(std::exchange(previous->next.bytes, {}), patch) : std::nullopt;
+        if (!value) {
+            const segments::Place place{change->area, change->name};
+            const Result<Value> folded = segments::find(blobs, manifest->stripeAt(place), place);
+            if (!folded && folded.error().code != ErrorCode::Damaged)
+                return std::unexpected(folded.error());
+            if (folded)
+                value = isResultOf(folded->bytes, patch) ? folded->bytes : patched(folded->bytes, patch);
+        }
+        change->next.bytes = value ? *value : damagedBytes(patch.size());
+    }
+    return {};
+}
+
 } // namespace
 
 bool LoadedStore::isSummedUp(const JournalRow& row, const Change& change) const
@@ -102,9 +143,9 @@ Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath, 
         return std::unexpected(there.error());
     if (Result<void> read = loadSlots(connection, loaded); !read && loading == Loading::Whole)
         return std::unexpected(read.error());
-    if (Result<void> read = loadJournal(connection, sheetPath, loading, loaded); !read)
-        return std::unexpected(read.error());
-    return loaded;
+    return loadJournal(connection, sheetPath, loading, loaded)
+        .and_then([&] { return applyPatches(connection, loading, loaded); })
+        .transform([&] { return std::move(loaded); });
 }
 
 } // namespace ringmaster

@@ -28,7 +28,8 @@ struct LoadedStore {
     std::vector<SlotSummary> summaries() const;
 };
 
-// Changes nothing. Returns Damaged if anything cannot be read or is inconsistent.
+// Changes nothing. Returns Damaged if anything cannot be read or is inconsistent. A change has no value if a
+// later patch has built on it, and damagedBytes() if the base of its own patch is damaged.
 [[nodiscard]] Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath,
                                             Loading loading = Loading::Whole);
 

@@ -118,12 +118,12 @@ Result<quint32> checkHeader(const QString& path)
         return damagedFile(path, QStringLiteral("has schema version 0, which Ringmaster has never used"));
     if (static_cast<quint8>(header[writeVersionAt]) > 2) // SQLite would open the file read-only
         return damagedFile(path, QStringLiteral("has a file format that SQLite does not know"));
-    if (version > ourSchemaVersion && version != schemaInUpgrade) {
+    if (version > schemaWithPatches && version != schemaInUpgrade) {
         return failure(
             ErrorCode::Newer,
             QStringLiteral("\"%1\" was written by a newer Ringmaster (schema %2; this version reads up to "
                            "%3). It was not changed. Start the newer version, or choose another data folder.")
-                .arg(path, QString::number(version), QString::number(ourSchemaVersion)));
+                .arg(path, QString::number(version), QString::number(schemaWithPatches)));
     }
     return version;
 }

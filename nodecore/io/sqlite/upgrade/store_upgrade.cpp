@@ -44,8 +44,9 @@ bool isUpToDate(Connection& connection)
     ByteReader from(head);
     segments::readPlace(from);
     from.varint();
+    const quint32 schema = connection.value(u"PRAGMA user_version"_s).value_or(QVariant()).toUInt();
     return segments::readPlace(from).area == companionAreasEnd &&
-           connection.value(u"PRAGMA user_version"_s).value_or(QVariant()).toUInt() == ourSchemaVersion;
+           (schema == ourSchemaVersion || schema == schemaWithPatches);
 }
 
 segments::Manifest withAllStripes(const segments::Manifest& stored)
@@ -200,6 +201,9 @@ Result<void> upgradeDatabase(Connection& reader, const SqliteStoreOptions& optio
 {
     if (isUpToDate(reader))
         return {};
+    if (checkHeader(reader.path()) == schemaWithPatches)
+        return failure(ErrorCode::Damaged,
+                       u"The database \"%1\" is damaged: its manifest cannot be read."_s.arg(reader.path()));
     segments::BlobTables tables(reader);
     const Result<segments::Manifest> stored =
         checkRows(reader).and_then([&] { return segments::loadManifest(tables); });

@@ -24,7 +24,7 @@ struct FoldBuffer {
     SideChanges side;
     std::vector<JournalRow> rows; // ascending
     size_t objectChanges = 0;     // in all buckets
-    qsizetype bytes = 0;          // of all rows
+    qsizetype bytes = 0;          // of all rows, and of the values that they have as patches
     size_t sheets = 0;            // that hold rows
 
     bool isEmpty() const { return rows.empty(); }
@@ -59,6 +59,7 @@ struct FoldBuffer {
             change.delta = {};
         std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];
         bucket.reserve(64); // what a fold of small records mostly needs
+        bytes += change.isPatched ? change.next.bytes.size() : 0;
         dropEarlierValue(bucket, change);
         bucket.push_back(std::move(change));
         ++objectChanges;
@@ -67,7 +68,7 @@ struct FoldBuffer {
 private:
     // A fold writes only the newest value. A large one is worth the search, because its memory is reused
     // while the processor's cache still holds it.
-    static void dropEarlierValue(std::vector<Change>& bucket, const Change& change)
+    void dropEarlierValue(std::vector<Change>& bucket, const Change& change)
     {
         constexpr qsizetype largeBytes = 32 * 1024;
         if (change.next.bytes.size() < largeBytes)
@@ -75,8 +76,11 @@ private:
         const auto earlier = std::find_if(bucket.rbegin(), bucket.rend(), [&change](const Change& each) {
             return each.area == change.area && each.name == change.name;
         });
-        if (earlier != bucket.rend())
-            earlier->next.bytes = QByteArray();
+        if (earlier == bucket.rend())
+            return;
+        // A part still counts, because an opening has to apply each patch.
+        const qsizetype size = std::exchange(earlier->next.bytes, {}).size();
+        bytes -= earlier->isPatched ? size - size / 32 : 0;
     }
 };
 

@@ -33,7 +33,7 @@ void FoldScheduler::add(CommittedRow row)
         m_buffer.prefetchFor(change);
     for (Change& change : row.changes)
         m_buffer.addChange(std::move(change));
-    pace(m_buffer.bytes - bytesBefore, row.sheets);
+    pace(std::max(m_buffer.bytes - bytesBefore, row.bytes), row.sheets);
     m_bytesToFree += row.bytesToFree;
 }
 

@@ -14,6 +14,11 @@ namespace {
 constexpr qint64 bytesToDeleteRow = 4096;
 constexpr qint64 bytesDeletedPerByteRead = 16;
 
+qint64 weightInBlock(const Entry& entry)
+{
+    return weightOf(entry.place.name, entry.bytes.size());
+}
+
 // Returns the inputs. The output stands right before them, at plan.firstRun.
 std::span<Run> beginOrContinue(Stripe& stripe, const MergePlan& plan)
 {
@@ -69,27 +74,35 @@ private:
             const Result<bool> hasMore = cursor.advance();
             if (!hasMore || !*hasMore)
                 return hasMore.transform([](bool) {});
-            for (const RunCursor* const version : cursor.versions()) {
-                const Entry& entry = version->entry();
-                const qint64 inBlock = weightOf(entry.place.name, entry.bytes.size());
-                m_cost.readBytes += inBlock;
-                if (&entry == &cursor.newest() && (entry.present || keepsMarkers)) {
-                    m_output.add(entry);
-                    m_cost.writtenBytes += inBlock;
-                } else if (Result<void> dropped = drop(entry); !dropped) {
+            Entry newest = cursor.newest();
+            const bool isKept = newest.present || keepsMarkers;
+            for (const RunCursor* const version : cursor.versions().subspan(isKept ? 1 : 0)) {
+                if (Result<void> dropped = drop(version->entry(), newest); !dropped)
                     return dropped;
-                }
+            }
+            if (isKept) {
+                m_output.add(newest);
+                m_cost.readBytes += weightInBlock(newest);
+                m_cost.writtenBytes += weightInBlock(newest);
             }
         } while (m_cost.readBytes < bytes);
         m_reached = Bound(cursor.newest().place);
         return {};
     }
 
-    Result<void> drop(const Entry& entry)
+    // The versions that need one row follow each other, so a run above the inputs needs it only if `newest`
+    // does.
+    Result<void> drop(const Entry& entry, Entry& newest)
     {
-        m_stripe.deadBytes = std::max<qint64>(0, m_stripe.deadBytes - entry.weight());
-        if (entry.largeRow == 0)
+        const bool ownsRow = entry.largeRow != 0 && !entry.borrowsRow;
+        const bool freesRow = ownsRow && entry.largeRow != newest.largeRow;
+        const qint64 freed = entry.largeRow == 0 || freesRow ? entry.weight() : weightInBlock(entry);
+        m_stripe.deadBytes = std::max<qint64>(0, m_stripe.deadBytes - freed);
+        m_cost.readBytes += weightInBlock(entry);
+        if (!freesRow) {
+            newest.borrowsRow &= !ownsRow;
             return {};
+        }
         m_cost.readBytes += bytesToDeleteRow + entry.size / bytesDeletedPerByteRead;
         m_cost.writtenBytes += bytesToDeleteRow;
         return m_editor.tables().largeValues.remove(entry.largeRow, entry.largeRow);

@@ -26,6 +26,7 @@ void ClusterProtocol::start()
     m_ports.transport.assumeVersionInUse(m_latest.version);
     QObject::connect(&m_ownDataCheck, &QTimer::timeout, &m_ownDataCheck, [this] { followOwnData(); });
     m_ownDataCheck.start(std::chrono::seconds(1));
+    finalizeStore();
     if (!m_latest.isSettled)
         record(m_latest, [](const Result<void>&) {});
 }
@@ -65,6 +66,12 @@ void ClusterProtocol::followOwnData()
     }
 }
 
+void ClusterProtocol::finalizeStore()
+{
+    if (m_durable.isSettled && m_durable.version >= firstVersionWithKindsOfWrite)
+        m_ports.store.finalizeFormat();
+}
+
 bool ClusterProtocol::isUpgrading() const
 {
     return std::ranges::any_of(members(), [this](const MemberProtocol& member) {
@@ -90,6 +97,7 @@ void ClusterProtocol::record(VersionInUse next, Store::WriteDone done)
             m_latest = m_durable;
         } else if (std::exchange(m_durable, next) != next) {
             m_ports.transport.setOffer(offer());
+            finalizeStore();
             m_ports.log.write({Severity::Info,
                                "protocol-in-use",
                                QStringLiteral("the cluster uses peer protocol {version}"),

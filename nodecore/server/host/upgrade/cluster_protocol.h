@@ -48,6 +48,7 @@ private:
     ProtocolOffer offer() const;
     bool isAlone() const;
     void followOwnData();
+    void finalizeStore();
     void record(VersionInUse next, Store::WriteDone done);
 
     ClusterProtocolPorts m_ports;
