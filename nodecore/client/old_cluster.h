@@ -12,13 +12,17 @@
 namespace ringmaster {
 
 // versions: the answer of route::versions; empty if there is none. Returns Conflict for such a cluster.
-[[nodiscard]] inline Result<void> checkProtocolInUse(const QJsonObject& versions)
+[[nodiscard]] inline Result<void> checkProtocolInUse(const QJsonObject& versions,
+                                                     quint16 needed = oldestProtocolVersion)
 {
-    if (versions.value(field::protocolInUse).toInt(protocolVersion) >= oldestProtocolVersion)
+    if (versions.value(field::protocolInUse).toInt(protocolVersion) >= needed)
         return {};
-    return failure(ErrorCode::Conflict,
-                   QStringLiteral("The cluster is too old for this program. Upgrade it to 0.3.0 or later, "
-                                  "and run \"ringctl cluster finalize\"."));
+    const bool isForProgram = needed == oldestProtocolVersion;
+    return failure(
+        ErrorCode::Conflict,
+        QStringLiteral("The cluster is too old for %1. Upgrade it to %2 or later, "
+                       "and run \"ringctl cluster finalize\".")
+            .arg(isForProgram ? u"this program" : u"this data", isForProgram ? u"0.3.0" : u"0.4.0"));
 }
 
 } // namespace ringmaster

@@ -24,12 +24,16 @@ namespace {
 constexpr int plainManifestFormat = 1;
 constexpr int mergingManifestFormat = 2;
 // Release 0.2.0 would take a sealed state for an empty value.
-constexpr int manifestFormat = 3;
+constexpr int sealedManifestFormat = 3;
+// Release 0.3.0 would do the same with a state of format 3, and take a renewed value for a damaged one.
+constexpr int manifestFormat = 4;
 
 int manifestFormatFor(const BackupCounts& counts)
 {
-    if (counts.sealed > 0)
+    if (counts.recent > 0)
         return manifestFormat;
+    if (counts.sealed > 0)
+        return sealedManifestFormat;
     return counts.merging > 0 ? mergingManifestFormat : plainManifestFormat;
 }
 constexpr qsizetype maxFilesOfSegment = 1000;
@@ -47,6 +51,8 @@ QJsonObject countsJson(const BackupCounts& counts)
         json.insert("merging_keys"_L1, counts.merging);
     if (counts.sealed > 0)
         json.insert("sealed_keys"_L1, counts.sealed);
+    if (counts.recent > 0)
+        json.insert("protocol_13_keys"_L1, counts.recent);
     return json;
 }
 
@@ -67,7 +73,8 @@ SavedSegment savedSegmentFrom(JsonReader& from)
                       .siblings = from.integerOr("siblings"_L1, 0),
                       .reserved = from.integerOr("reserved_keys"_L1, 0),
                       .merging = from.integerOr("merging_keys"_L1, 0),
-                      .sealed = from.integerOr("sealed_keys"_L1, 0)};
+                      .sealed = from.integerOr("sealed_keys"_L1, 0),
+                      .recent = from.integerOr("protocol_13_keys"_L1, 0)};
     from.each("files"_L1, maxFilesOfSegment, [&](JsonReader& file) {
         segment.files.append({file.requiredText("sha256"_L1, maxNameLength), file.integerOr("bytes"_L1, 0)});
         if (!isSha256(segment.files.last().sha256)) // it becomes a part of a path

@@ -76,11 +76,13 @@ public:
 private:
     Result<void> checkProtocol()
     {
-        if (m_backup.manifest().counts().merging == 0)
+        const BackupCounts counts = m_backup.manifest().counts();
+        if (counts.merging == 0 && counts.recent == 0)
             return {};
+        const quint16 needed = counts.recent > 0 ? firstVersionWithKindsOfWrite : oldestProtocolVersion;
         return askAnySource(m_port, m_target, {"GET", route::versions.data(), {}, {}})
-            .and_then([](const QByteArray& body) {
-                return checkProtocolInUse(objectFrom(body).value_or(QJsonObject()));
+            .and_then([needed](const QByteArray& body) {
+                return checkProtocolInUse(objectFrom(body).value_or(QJsonObject()), needed);
             });
     }
 

@@ -24,6 +24,7 @@ BackupCounts& BackupCounts::operator+=(const BackupCounts& other)
     reserved += other.reserved;
     merging += other.merging;
     sealed += other.sealed;
+    recent += other.recent;
     return *this;
 }
 
@@ -49,7 +50,8 @@ Result<BackupCounts> countsOf(const SegmentContents& contents)
                 counts += {.keys = 1,
                            .siblings = static_cast<qint64>(set->siblingCount()),
                            .merging = crdt::showsJoined(*set) ? 1 : 0,
-                           .sealed = crdt::hasSeal(*set) ? 1 : 0};
+                           .sealed = crdt::hasSeal(*set) ? 1 : 0,
+                           .recent = set->lastRenewal() > 0 || crdt::hasCounterLayout(record.set) ? 1 : 0};
         }
     }
     return counts;

@@ -22,6 +22,7 @@ struct BackupCounts {
     qint64 reserved = 0; // keys with a value in which the cluster keeps its own records
     qint64 merging = 0;  // keys with a counter, a set or a map; earlier releases do not count them
     qint64 sealed = 0;   // keys with a state for which crdt::hasSeal() is true
+    qint64 recent = 0;   // keys with a renewal or a state that needs peer protocol 13
     BackupCounts& operator+=(const BackupCounts& other);
     friend bool operator==(const BackupCounts&, const BackupCounts&) = default;
 };

@@ -20,9 +20,8 @@ QByteArray updatedSet(QByteArrayView front, const QByteArray& base, QByteArrayVi
 {
     const Result<crdt::Update> update = crdt::Update::decode(encodedUpdate);
     const std::vector<Dot> dots = SiblingSet::dotsIn(front, 1);
-    std::optional<crdt::State> state = crdt::State::decode(base);
-    if (!update || dots.empty() || !state || state->seen().covers(dots.front()) ||
-        !state->apply(*update, dots.front()))
+    std::optional<crdt::State> state = update ? crdt::State::decodeFor(base, *update) : std::nullopt;
+    if (dots.empty() || !state || state->seen().covers(dots.front()) || !state->apply(*update, dots.front()))
         return {};
     return state->encodedAfter(front);
 }

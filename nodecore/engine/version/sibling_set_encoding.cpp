@@ -24,6 +24,7 @@
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/clock_digest.h"
+#include "nodecore/engine/version/crdt/layout.h"
 #include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
@@ -180,6 +181,27 @@ std::optional<Parts> partsOf(QByteArrayView bytes)
     return partsOf(bytes, [](const ValueHead&) {});
 }
 
+// Asks about each version's head, metadata and value, without verifying the last two. Returns false for the
+// previous format, and for a damaged head.
+template <class IsWanted>
+bool hasVersion(QByteArrayView bytes, IsWanted isWanted)
+{
+    const std::optional<Parts> parts = bytes.startsWith(marker) ? partsOf(bytes) : std::nullopt;
+    if (!parts)
+        return false;
+    bool found = false;
+    QByteArrayView body = parts->body;
+    ByteReader from(parts->head);
+    walkHead(
+        from, [](const codec::EntryHead&) {},
+        [&](const ValueHead& value) {
+            found = found || isWanted(value, body.first(value.metadataBytes),
+                                      body.sliced(value.metadataBytes, value.valueBytes));
+            body = body.sliced(value.metadataBytes + value.valueBytes);
+        });
+    return found;
+}
+
 // Reads the values from the body one after another.
 class Body {
 public:
@@ -318,31 +340,22 @@ bool SiblingSet::hasChecksums(QByteArrayView bytes)
 
 bool SiblingSet::hasValue(QByteArrayView bytes)
 {
-    const std::optional<Parts> parts = bytes.startsWith(marker) ? partsOf(bytes) : std::nullopt;
-    if (!parts)
-        return false;
-    bool found = false;
-    ByteReader from(parts->head);
-    walkHead(
-        from, [](const codec::EntryHead&) {}, [&](const ValueHead& value) { found |= !value.tombstone; });
-    return found;
+    return hasVersion(bytes,
+                      [](const ValueHead& head, QByteArrayView, QByteArrayView) { return !head.tombstone; });
 }
 
 bool SiblingSet::hasExpiry(QByteArrayView bytes)
 {
-    const std::optional<Parts> parts = bytes.startsWith(marker) ? partsOf(bytes) : std::nullopt;
-    if (!parts)
-        return false;
-    bool found = false;
-    QByteArrayView body = parts->body;
-    ByteReader from(parts->head);
-    walkHead(
-        from, [](const codec::EntryHead&) {},
-        [&](const ValueHead& value) {
-            found = found || value.renewal.stamp != 0 || isAboutExpiry(body.first(value.metadataBytes));
-            body = body.sliced(value.metadataBytes + value.valueBytes);
-        });
-    return found;
+    return hasVersion(bytes, [](const ValueHead& head, QByteArrayView metadata, QByteArrayView) {
+        return head.renewal.stamp != 0 || isAboutExpiry(metadata);
+    });
+}
+
+bool crdt::hasCounterLayout(QByteArrayView encodedSet)
+{
+    return hasVersion(encodedSet, [](const ValueHead&, QByteArrayView metadata, QByteArrayView value) {
+        return layoutOf(value) == Layout::Counters && labelIn(metadata);
+    });
 }
 
 Result<SiblingSet> SiblingSet::decodeForRepair(const Key& key, QByteArrayView bytes)

@@ -128,10 +128,11 @@ Result<Dot> DotMinter::addVersion(const Key& key, SiblingSet& set, Edit edit, Wa
         return takesSpare ? m_actor.takeSpare(set, context, written) : m_actor.asMinter();
     };
     if (hasStates) {
-        return crdt::write(std::move(edit), set, key, minterFor, written).transform([&](crdt::Written state) {
-            written = state.at;
-            return state.dot;
-        });
+        return crdt::write(std::move(edit), set, key, minterFor, written, m_layout())
+            .transform([&](crdt::Written state) {
+                written = state.at;
+                return state.dot;
+            });
     }
     const auto [actor, floor] = minterFor(edit.context);
     return apply(std::move(edit), set, key, actor, written, floor);

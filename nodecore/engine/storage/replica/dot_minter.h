@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/engine/storage/replica/set_merger.h"
+#include "nodecore/engine/version/crdt/layout.h"
 #include "nodecore/engine/version/edit.h"
 
 #include <QSet>
@@ -43,6 +44,8 @@ public:
     // A write gets a delta if that is at least so much smaller than its set.
     void setLeastDeltaSaving(qsizetype bytes) { m_leastDeltaSaving = bytes; }
     qsizetype leastDeltaSaving() const { return m_leastDeltaSaving; }
+    // layout: returns the newest one that all members can read.
+    void chooseLayoutBy(std::function<crdt::Layout()> layout) { m_layout = std::move(layout); }
 
     // The actor must be durable in the store before the first mint, or be written there before it. The mints
     // that were pending when the last actor was spent are repeated.
@@ -97,6 +100,7 @@ private:
     OwnActor& m_actor;
     SetMerger& m_merger;
     qsizetype m_leastDeltaSaving = 0;
+    std::function<crdt::Layout()> m_layout = [] { return crdt::Layout::Counters; };
     UnderWayList m_underWay; // oldest first
     QSet<Key> m_heldBack;
     std::vector<std::function<void()>> m_waiting; // mints that wait for a new actor

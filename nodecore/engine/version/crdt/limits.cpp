@@ -19,11 +19,23 @@ constexpr qsizetype maxCopyBytes = qsizetype{32} * 1024 * 1024;  // what one ans
 constexpr qsizetype maxStateBytes = qsizetype{56} * 1024 * 1024; // below what a replica merges
 constexpr qsizetype mostJsonPerStoredByte = 7;
 
+State wholeOf(const State& state)
+{
+    return state.whole().value_or(State());
+}
+
+bool hasGrown(const State& before, const State& after, Type type)
+{
+    return after.itemCount(type) > before.itemCount(type) ||
+           jsonBytesOf(after, type) > jsonBytesOf(before, type);
+}
+
 bool hasTooManyItems(const State& before, const State& after, const Update& update)
 {
     // Only a copy is admitted with more than maxItems changes.
     const size_t items = after.itemCount(update.type);
-    return items > std::max(maxItems, update.changes.size()) && items > before.itemCount(update.type);
+    return items > std::max(maxItems, update.changes.size()) &&
+           items > wholeOf(before).itemCount(update.type);
 }
 
 } // namespace
@@ -53,6 +65,13 @@ Result<void> checkGrowth(const State& before, const State& after, qsizetype stor
     const auto isRemoval = [](const Change& change) { return change.verb == Change::Verb::Remove; };
     if (std::ranges::all_of(update.changes, isRemoval))
         return {};
+    if (after.isPartial()) {
+        const bool isFarFromLimits =
+            after.entryCount() <= maxItems && mostJsonPerStoredByte * storedBytes <= update.maxValueBytes;
+        if (isFarFromLimits || (storedBytes <= maxStateBytes && !hasGrown(before, after, update.type)))
+            return {};
+        return checkGrowth(before, wholeOf(after), storedBytes, update);
+    }
     if (after.entries().size() > maxItems && hasTooManyItems(before, after, update))
         return std::unexpected(tooManyItems());
     if (storedBytes > maxStateBytes)
@@ -65,7 +84,7 @@ Result<void> checkGrowth(const State& before, const State& after, qsizetype stor
     if (mostJsonPerStoredByte * storedBytes <= update.maxValueBytes)
         return {};
     const qsizetype bytes = jsonBytesOf(after, update.type);
-    if (bytes <= update.maxValueBytes || bytes <= jsonBytesOf(before, update.type))
+    if (bytes <= update.maxValueBytes || bytes <= jsonBytesOf(wholeOf(before), update.type))
         return {};
     return failure(ErrorCode::TooLarge,
                    u"The %1 would have %2 bytes; this cluster takes up to %3. Nothing was written."_s

@@ -122,9 +122,16 @@ bool State::remove(const VersionVector& seen)
     return std::ranges::none_of(m_entries, isSealedAndUnseen) && removeFrom(m_entries, seen);
 }
 
+void State::clear()
+{
+    m_passed = {};
+    removeFrom(m_entries, m_seen);
+}
+
 State State::asOriginal() const
 {
     State original = *this;
+    original.m_layout = Layout::Ages; // which the nodes of any cluster can read
     original.clear();
     original.m_folding = {};
     for (Entry& entry : original.m_entries) {
@@ -222,6 +229,14 @@ Result<void> State::change(Entries& item, const Change& change, Entry fresh)
 // entries behind it.
 Result<void> State::apply(const Update& update, Dot dot)
 {
+    // The entries name their actors by their places in the vector.
+    if (isPartial() && m_seen.counterOf(dot.actor) == 0) {
+        std::optional<State> all = whole();
+        if (!all)
+            return failure(ErrorCode::Newer,
+                           u"This program cannot read the key's value. Nothing was written."_s);
+        *this = *std::move(all);
+    }
     const auto nameIn = [](const Change& each) { return viewOf(each.item.name); };
     std::vector<Change> changes = update.changes;
     std::ranges::stable_sort(changes, {}, nameIn);
@@ -255,7 +270,7 @@ std::vector<Type> State::types() const
 {
     std::vector<Type> live;
     for (const Type type : {Type::Counter, Type::Set, Type::Map}) {
-        if (std::ranges::any_of(entriesOf(type), &Entry::isLive))
+        if ((isPartial() && m_passed.type == type) || std::ranges::any_of(entriesOf(type), &Entry::isLive))
             live.push_back(type);
     }
     return live;

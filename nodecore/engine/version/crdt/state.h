@@ -4,10 +4,11 @@
 //
 // Source: Bieniusa et al., "An optimized conflict-free replicated set" (2012).
 //
-// A plain value. Equal states have equal encodings. Copies share their bytes.
+// A plain value. Equal states have equal encodings in one layout. Copies share their bytes.
 #pragma once
 
 #include "nodecore/engine/version/crdt/entry.h"
+#include "nodecore/engine/version/crdt/layout.h"
 
 #include <algorithm>
 #include <vector>
@@ -30,6 +31,15 @@ public:
     // The bytes may come from anybody. Returns nothing if they are no state.
     // only: keeps the entries of this item alone, and reads no further. Such a state must not be stored.
     static std::optional<State> decode(const QByteArray& bytes, std::optional<ItemName> only = {});
+    // Like decode(), but may leave the entries encoded that the update does not touch. Such a *partial* state
+    // can be cleared, updated and encoded, and knows its types. Its other functions see only a part of it.
+    static std::optional<State> decodeFor(const QByteArray& bytes, const Update& update);
+    bool isPartial() const { return m_passed.entries > 0; }
+    size_t entryCount() const { return m_entries.size() + m_passed.entries; }
+    // Returns nothing if the entries that were left encoded are invalid.
+    std::optional<State> whole() const { return isPartial() ? decode(encoded()) : *this; }
+    // A state begins with the layout of its bytes. REQUIRES: it is not partial, or keeps its layout.
+    void setLayout(Layout layout) { m_layout = layout; }
     QByteArray encoded() const { return encodedAfter({}); }
     // Returns `front`, followed by the encoding.
     QByteArray encodedAfter(QByteArrayView front) const;
@@ -46,7 +56,7 @@ public:
     // Removes what the vector covers. Returns false if it covers only a part of a subtotal, or not all sealed
     // subtotals. The state must not be used then.
     [[nodiscard]] bool remove(const VersionVector& seen);
-    void clear() { removeFrom(m_entries, m_seen); }
+    void clear();
     // Returns the state for Update::original: cleared, and without a trace of folding.
     State asOriginal() const;
 
@@ -85,6 +95,15 @@ public:
 private:
     using Entries = std::vector<Entry>;
 
+    // The encoded entries around m_entries. They have one type, and none is a subtotal.
+    struct Passed {
+        std::string_view before;
+        std::string_view after;
+        quint64 entries = 0;
+        Type type = Type::Map;
+    };
+    class Reader; // state_encoding.cpp
+
     std::span<const Entry> entriesOf(Type type) const;
     std::string_view keep(QByteArray bytes);
     bool isSealed(const Entry& entry) const;
@@ -96,6 +115,8 @@ private:
 
     VersionVector m_seen;
     Folding m_folding;
+    Layout m_layout = Layout::Ages;
+    Passed m_passed;
     Entries m_entries;               // ascending by identity
     std::vector<QByteArray> m_bytes; // to which the entries refer
 };

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// state = format:u8, three vectors of its Folding (only in format 2), vector, [entry]
+// state = format:u8, three vectors of its Folding (not in format 1), uniform:u8 (only in format 3), vector,
+//         [entry]
 // vector = [actor:u64, counter:var]
-// entry = (16 × the actor's index + 4 × type + kind):var, the actor's counter − the dot's:var, name:bytes,
-//         payload:bytes (not in a set)
+// entry = (16 × the actor's index + 4 × type + kind):var, dot:var, name:bytes, payload:bytes (not in a set)
+// dot = its counter in format 3; otherwise the actor's counter − the dot's
+// uniform = 1 if all entries have one type and none is a subtotal, otherwise 0
 #include "nodecore/engine/version/crdt/state.h"
 #include "nodecore/engine/version/sibling_set.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ringmaster::crdt {
 
@@ -14,6 +17,7 @@ namespace {
 
 constexpr quint8 stateFormat = 1;
 constexpr quint8 sealedStateFormat = 2;
+constexpr quint8 counterStateFormat = 3;
 
 void writeSeen(ByteWriter& to, const VersionVector& seen)
 {
@@ -42,7 +46,7 @@ Folding readFolding(ByteReader& from)
     if (format == stateFormat)
         return {};
     Folding folding{.sealed = readSeen(from), .folded = readSeen(from), .absorbed = readSeen(from)};
-    if (format != sealedStateFormat || folding.sealed.isEmpty())
+    if (format != counterStateFormat && (format != sealedStateFormat || folding.sealed.isEmpty()))
         from.fail();
     return folding;
 }
@@ -53,56 +57,123 @@ bool isBefore(const Entry& one, const Entry& next)
     return (one.type == next.type && one.name < next.name) || one.identity() < next.identity();
 }
 
-bool readEntry(ByteReader& from, const VersionVector& seen, Entry& entry)
+// Returns the entry's place, and looks at nothing else.
+ItemName passEntry(ByteReader& from)
 {
-    const quint64 head = from.varint();
-    const quint64 age = from.varint();
-    if (head / 16 >= seen.entries().size())
-        return false;
-    const VersionVector::Entry& last = seen.entries()[head / 16];
-    entry.type = static_cast<Type>(head / 4 % 4);
-    entry.kind = static_cast<Entry::Kind>(head % 4);
-    entry.dot = {last.actor, last.counter - age};
-    entry.name = viewOf(from.view(from.remaining()));
-    if (entry.type != Type::Set)
-        entry.payload = viewOf(from.view(from.remaining()));
-    return !from.failed() && age < last.counter && entry.isValid();
+    const auto type = static_cast<Type>(from.varint() / 4 % 4);
+    std::ignore = from.varint();
+    const std::string_view name = viewOf(from.view(from.remaining()));
+    if (type != Type::Set)
+        std::ignore = from.view(from.remaining());
+    return {type, name};
 }
 
-// Passes the entries before the item without looking at more than their names.
-bool readItem(ByteReader& from, quint64 count, const VersionVector& seen, ItemName item,
-              std::vector<Entry>& entries)
-{
-    for (; count > 0 && !from.failed(); --count) {
-        ByteReader atEntry = from;
-        const auto type = static_cast<Type>(from.varint() / 4 % 4);
-        std::ignore = from.varint();
-        const auto order = ItemName(type, viewOf(from.view(from.remaining()))) <=> item;
-        if (std::is_gt(order))
-            break;
-        if (std::is_eq(order) && !readEntry(atEntry, seen, entries.emplace_back()))
-            return false;
-        if (type != Type::Set)
-            std::ignore = from.view(from.remaining());
-    }
-    return !from.failed();
-}
-
-void writeEntry(ByteWriter& to, const Entry& entry, quint64 actorIndex, quint64 actorCounter)
+void writeEntry(ByteWriter& to, const Entry& entry, quint64 actorIndex, quint64 dot)
 {
     const auto sizeOf = [](std::string_view bytes) { return varintBytes(bytes.size()) + std::ssize(bytes); };
     const quint64 head =
         16 * actorIndex + 4 * static_cast<quint64>(entry.type) + static_cast<quint64>(entry.kind);
-    const quint64 age = actorCounter - entry.dot.counter;
     const bool hasPayload = entry.type != Type::Set;
-    char* next = to.extend(varintBytes(head) + varintBytes(age) + sizeOf(entry.name) +
+    char* next = to.extend(varintBytes(head) + varintBytes(dot) + sizeOf(entry.name) +
                            (hasPayload ? sizeOf(entry.payload) : 0));
-    next = putBytes(putVarint(putVarint(next, head), age), entry.name);
+    next = putBytes(putVarint(putVarint(next, head), dot), entry.name);
     if (hasPayload)
         putBytes(next, entry.payload);
 }
 
 } // namespace
+
+// Fills a state from its bytes, front to back.
+class State::Reader {
+public:
+    // Reads the head.
+    Reader(State& state, const QByteArray& bytes)
+        : m_state(state)
+        , m_bytes(state.keep(bytes))
+        , m_from(m_bytes)
+    {
+        state.m_layout = layoutOf(bytes);
+        state.m_folding = readFolding(m_from);
+        m_isUniform = state.m_layout == Layout::Counters && m_from.u8() == 1;
+        state.m_seen = readSeen(m_from);
+        m_left = m_from.count(3, m_bytes.size());
+        if (!state.m_seen.descends(state.m_folding.sealed))
+            m_from.fail();
+    }
+
+    bool hasFailed() const { return m_from.failed(); }
+    quint64 entriesLeft() const { return m_left; }
+    std::string_view rest() const { return m_bytes.substr(m_bytes.size() - size_t(m_from.remaining())); }
+    bool hasOnly(Type type) const { return m_isUniform && m_left > 0 && std::get<Type>(nextPlace()) == type; }
+
+    // Comparing a name costs as much as passing an entry, so most entries are passed blindly.
+    void passUpTo(ItemName item)
+    {
+        for (const quint64 stride : {32, 1}) {
+            for (ByteReader ahead = m_from; m_left >= stride; m_left -= stride, m_from = ahead) {
+                for (quint64 blind = 1; blind < stride; ++blind)
+                    passEntry(ahead);
+                if (passEntry(ahead) >= item || ahead.failed())
+                    break;
+            }
+        }
+    }
+
+    void readThrough(ItemName item)
+    {
+        while (m_left > 0 && !hasFailed() && nextPlace() <= item)
+            readEntry();
+    }
+
+    void readRest()
+    {
+        constexpr size_t roomForUpdate = 4;
+        m_state.m_entries.reserve(std::min<size_t>(m_left, maxItems) + roomForUpdate);
+        while (m_left > 0 && !hasFailed())
+            readEntry();
+        if (!m_from.finished())
+            m_from.fail();
+    }
+
+private:
+    ItemName nextPlace() const
+    {
+        ByteReader ahead = m_from;
+        return passEntry(ahead);
+    }
+
+    void readEntry()
+    {
+        --m_left;
+        const quint64 head = m_from.varint();
+        const quint64 dot = m_from.varint();
+        if (head / 16 >= m_state.m_seen.entries().size())
+            return m_from.fail();
+        const VersionVector::Entry& last = m_state.m_seen.entries()[head / 16];
+        Entries& entries = m_state.m_entries;
+        Entry& entry = entries.emplace_back();
+        entry.type = static_cast<Type>(head / 4 % 4);
+        entry.kind = static_cast<Entry::Kind>(head % 4);
+        entry.dot = {last.actor, m_state.m_layout == Layout::Counters ? dot : last.counter - dot};
+        entry.name = viewOf(m_from.view(m_from.remaining()));
+        if (entry.type != Type::Set)
+            entry.payload = viewOf(m_from.view(m_from.remaining()));
+        if (entry.dot.counter == 0 || dot > last.counter || !entry.isValid() ||
+            (entries.size() > 1 && !isBefore(entries[entries.size() - 2], entry)))
+            m_from.fail();
+    }
+
+    State& m_state;
+    const std::string_view m_bytes;
+    ByteReader m_from;
+    quint64 m_left = 0; // entries
+    bool m_isUniform = false;
+};
+
+Layout layoutOf(QByteArrayView state)
+{
+    return ByteReader(state).u8() == counterStateFormat ? Layout::Counters : Layout::Ages;
+}
 
 Folding State::foldingIn(QByteArrayView bytes)
 {
@@ -114,48 +185,70 @@ Folding State::foldingIn(QByteArrayView bytes)
 std::optional<State> State::decode(const QByteArray& bytes, std::optional<ItemName> only)
 {
     State state;
-    ByteReader from(state.keep(bytes));
-    state.m_folding = readFolding(from);
-    state.m_seen = readSeen(from);
-    if (from.failed() || !state.m_seen.descends(state.m_folding.sealed))
-        return std::nullopt;
-    const quint64 count = from.count(3, static_cast<quint64>(bytes.size()));
-    Entries& entries = state.m_entries;
-    if (only)
-        return readItem(from, count, state.m_seen, *only, entries) ? std::optional(std::move(state))
-                                                                   : std::nullopt;
-    constexpr size_t roomForUpdate = 4;
-    entries.reserve(std::min<size_t>(count, maxItems) + roomForUpdate);
-    for (size_t at = 0; at < count; ++at) {
-        if (!readEntry(from, state.m_seen, entries.emplace_back()) ||
-            (at > 0 && !isBefore(entries[at - 1], entries[at])))
-            return std::nullopt;
+    Reader reader(state, bytes);
+    if (only) {
+        reader.passUpTo(*only);
+        reader.readThrough(*only);
+    } else {
+        reader.readRest();
     }
-    return from.finished() ? std::optional(std::move(state)) : std::nullopt;
+    return reader.hasFailed() ? std::nullopt : std::optional(std::move(state));
+}
+
+std::optional<State> State::decodeFor(const QByteArray& bytes, const Update& update)
+{
+    State state;
+    Reader reader(state, bytes);
+    if (update.scope == Update::Scope::Whole || !update.original.isEmpty() || !reader.hasOnly(update.type))
+        return decode(bytes);
+    const std::string_view all = reader.rest();
+    const quint64 entries = reader.entriesLeft();
+    if (!update.changes.empty()) {
+        const auto nameIn = [](const Change& change) { return viewOf(change.item.name); };
+        const auto [first, last] = std::ranges::minmax(update.changes | std::views::transform(nameIn));
+        reader.passUpTo({update.type, first});
+        state.m_passed.before = all.substr(0, all.size() - reader.rest().size());
+        reader.readThrough({update.type, last});
+    }
+    state.m_passed.after = reader.rest();
+    state.m_passed.entries = entries - state.m_entries.size();
+    state.m_passed.type = update.type;
+    return reader.hasFailed() ? std::nullopt : std::optional(std::move(state));
 }
 
 QByteArray State::encodedAfter(QByteArrayView front) const
 {
     const std::vector<VersionVector::Entry>& actors = m_seen.entries();
-    size_t likelyBytes = 8 + 12 * actors.size();
-    for (const Entry& entry : m_entries)
-        likelyBytes += 6 + entry.name.size() + entry.payload.size();
+    size_t likelyBytes = 12 + 12 * actors.size() + m_passed.before.size() + m_passed.after.size();
+    bool isUniform = true;
+    for (const Entry& entry : m_entries) {
+        likelyBytes += 8 + entry.name.size() + entry.payload.size();
+        isUniform &= entry.kind != Entry::Kind::Subtotal && entry.type == m_entries.front().type;
+    }
     ByteWriter to(front.size() + static_cast<qsizetype>(likelyBytes));
     to.raw(front);
-    to.u8(m_folding.sealed.isEmpty() ? stateFormat : sealedStateFormat);
-    if (!m_folding.sealed.isEmpty()) {
+    const bool hasCounters = m_layout == Layout::Counters;
+    const bool hasFolding = hasCounters || !m_folding.sealed.isEmpty();
+    const quint8 formatOfAges = hasFolding ? sealedStateFormat : stateFormat;
+    to.u8(hasCounters ? counterStateFormat : formatOfAges);
+    if (hasFolding) {
         writeSeen(to, m_folding.sealed);
         writeSeen(to, m_folding.folded);
         writeSeen(to, m_folding.absorbed);
     }
+    if (hasCounters)
+        to.u8(isUniform ? 1 : 0);
     writeSeen(to, m_seen);
-    to.varint(m_entries.size());
+    to.varint(entryCount());
+    to.raw(m_passed.before);
     auto last = actors.begin();
     for (const Entry& entry : m_entries) {
         if (last->actor != entry.dot.actor)
             last = std::ranges::lower_bound(actors, entry.dot.actor, {}, &VersionVector::Entry::actor);
-        writeEntry(to, entry, static_cast<quint64>(last - actors.begin()), last->counter);
+        writeEntry(to, entry, static_cast<quint64>(last - actors.begin()),
+                   hasCounters ? entry.dot.counter : last->counter - entry.dot.counter);
     }
+    to.raw(m_passed.after);
     return to.take();
 }
 

@@ -74,8 +74,10 @@ std::vector<Sibling> soundVersionsOf(const SiblingSet& set, const Key& key)
     return all;
 }
 
-// seen: the edit removes the values that this covers.
-Result<Base> baseOf(const Edit& edit, const VersionVector& seen, const SiblingSet& set, const Key& key)
+// seen: the edit removes the values that this covers. partFor: null, or the update for which a part of a sole
+// state will do.
+Result<Base> baseOf(const Edit& edit, const VersionVector& seen, const SiblingSet& set, const Key& key,
+                    const Update* partFor)
 {
     const bool hasSeenStates = markOf(seen) == Mark::Seen;
     const bool removesStates = hasSeenStates || hasExpiredMark(edit.metadata);
@@ -88,7 +90,9 @@ Result<Base> baseOf(const Edit& edit, const VersionVector& seen, const SiblingSe
         const bool goes = (seen.covers(version.dot) && (!isState || removesStates)) ||
                           std::ranges::count(edit.replaces, version.dot) > 0 ||
                           hasExpired(version, all, shownAtOf(edit));
-        State state = stateIn(version);
+        State state = partFor != nullptr && isState && all.size() == 1
+                          ? State::decodeFor(version.value, *partFor).value_or(State())
+                          : stateIn(version);
         if (isState && state.isNew() && !goes)
             return failure(ErrorCode::Newer,
                            u"This program cannot read the key's value. Nothing was written."_s);
@@ -141,7 +145,7 @@ void addRemains(Edit& edit, const QByteArray& state)
 }
 
 // Turns an edit with an update into the edit that stores the result.
-Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& written)
+Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& written, Layout layout)
 {
     if (Result<void> allowed = checkAgainst(base, update); !allowed)
         return allowed;
@@ -153,6 +157,7 @@ Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& writ
     }
     if (std::optional<State> original = State::decode(update.original))
         base.state.join(*std::move(original));
+    base.state.setLayout(layout);
     Result<QByteArray> state = updated(base.state, update, written.dot);
     if (!state)
         return std::unexpected(state.error());
@@ -231,7 +236,8 @@ Result<QByteArray> updated(State& state, const Update& update, Dot dot)
     return encoded;
 }
 
-Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMinter& choose, WallTime now)
+Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMinter& choose, WallTime now,
+                      Layout layout)
 {
     const Result<Update> update =
         edit.isUpdate ? Update::decode(edit.content.value_or(QByteArray())) : Update();
@@ -245,7 +251,8 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
     if (const Result<void> reaches = checkReach(edit, set); !reaches)
         return std::unexpected(reaches.error());
     const std::optional<FoldOrder> foldOrder = takeFoldOrder(edit);
-    Result<Base> base = baseOf(edit, replaces ? edit.context : VersionVector(), set, key);
+    Result<Base> base = baseOf(edit, replaces ? edit.context : VersionVector(), set, key,
+                               !replaces && layout == Layout::Counters ? &*update : nullptr);
     if (!base)
         return std::unexpected(base.error());
     edit.context = withNotesOf(edit.context, base->replaced);
@@ -260,9 +267,10 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
                             actor, now, floor);
         if (foldOrder)
             carryOut(*foldOrder, base->state, written.dot.actor);
-        if (const Result<void> resolved = resolve(edit, *update, *base, written); !resolved)
+        if (const Result<void> resolved = resolve(edit, *update, *base, written, layout); !resolved)
             return std::unexpected(resolved.error());
     } else if (!base->state.isNew()) {
+        base->state.setLayout(layout);
         addRemains(edit, base->state.encoded());
     }
     written.dot = apply(std::move(edit), set, key, actor, written.at, floor);
