@@ -35,6 +35,11 @@ struct AreaSpan {
 constexpr std::array areasToMove{AreaSpan{0, firstSideArea}, AreaSpan{firstCompanionArea, companionAreasEnd},
                                  AreaSpan{indexArea, indexArea + 1}};
 
+quint32 schemaOf(Connection& connection)
+{
+    return connection.value(u"PRAGMA user_version"_s).value_or(QVariant()).toUInt();
+}
+
 // A release raised the schema before it moved any row. Only the manifest says whether it has moved the last.
 bool isUpToDate(Connection& connection)
 {
@@ -44,7 +49,7 @@ bool isUpToDate(Connection& connection)
     ByteReader from(head);
     segments::readPlace(from);
     from.varint();
-    const quint32 schema = connection.value(u"PRAGMA user_version"_s).value_or(QVariant()).toUInt();
+    const quint32 schema = schemaOf(connection);
     return segments::readPlace(from).area == companionAreasEnd &&
            (schema == ourSchemaVersion || schema == schemaWithPatches);
 }
@@ -201,7 +206,7 @@ Result<void> upgradeDatabase(Connection& reader, const SqliteStoreOptions& optio
 {
     if (isUpToDate(reader))
         return {};
-    if (checkHeader(reader.path()) == schemaWithPatches)
+    if (schemaOf(reader) == schemaWithPatches)
         return failure(ErrorCode::Damaged,
                        u"The database \"%1\" is damaged: its manifest cannot be read."_s.arg(reader.path()));
     segments::BlobTables tables(reader);
