@@ -152,6 +152,7 @@ private:
         if (!opened)
             qFatal("a store does not open: %s", qPrintable(opened.error().message));
         m_store = std::move(*opened);
+        m_store->finalizeFormat();
         m_store->deliverNow();
     }
 

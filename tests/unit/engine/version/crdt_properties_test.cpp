@@ -25,11 +25,12 @@ struct CrdtReplica {
     std::set<size_t> known = {}; // the model: indices of operations
     std::set<size_t> removed = {};
     std::optional<crdt::FoldProof> proof = {}; // nothing: the replica does not fold
+    crdt::Layout layout = crdt::Layout::Counters;
 
     bool write(const Edit& edit)
     {
         const auto minter = [this](const VersionVector&) { return SpareActors::Minter{actor}; };
-        return crdt::write(edit, set, Key::placeholder(), minter, {}).has_value();
+        return crdt::write(edit, set, Key::placeholder(), minter, {}, layout).has_value();
     }
     bool write(crdt::Update update)
     {
@@ -54,7 +55,10 @@ public:
     CrdtHistory(crdt::Type type, unsigned seed)
         : m_type(type)
         , m_random(seed)
-    {}
+    {
+        if (seed % 5 == 0)
+            m_replicas.front().layout = crdt::Layout::Ages;
+    }
 
     const CrdtReplica& step()
     {
@@ -173,11 +177,41 @@ private:
     std::vector<CrdtReplica> m_past{m_replicas.front()};
 };
 
+QByteArray inOneLayout(crdt::State state)
+{
+    state.setLayout(crdt::Layout::Counters);
+    return state.encoded();
+}
+
+// Returns the encoded result, or the error's message.
+QByteArray outcomeOf(std::optional<crdt::State> state, const crdt::Update& update, Dot dot)
+{
+    const Result<QByteArray> next = crdt::updated(state.value(), update, dot);
+    return next ? *next : "refused: " + next.error().message.toUtf8();
+}
+
+crdt::Update anyUpdateOfMany(crdt::Type type, std::mt19937& random)
+{
+    using enum crdt::Change::Verb;
+    crdt::Update update{random() % 50 == 0 ? crdt::Type::Set : type};
+    update.maxValueBytes = type == crdt::Type::Set ? 600 : 2000;
+    for (auto changes = random() % 4; changes > 0; --changes) {
+        const bool isMap = update.type == crdt::Type::Map;
+        const crdt::Item item{QByteArray::number(random() % 200), QByteArray(isMap ? random() % 20 : 0, 'v')};
+        if (isMap && random() % 1000 == 0)
+            update.changes.push_back({Increment, {item.name, {}, 1}});
+        else
+            update.changes.push_back(random() % 4 == 0 ? crdt::Change{Remove, {item.name}}
+                                                       : crdt::Change{Put, item});
+    }
+    return update;
+}
+
 QByteArray joinOfStates(const QByteArray& one, const QByteArray& other)
 {
     crdt::State state = crdt::State::decode(one).value();
     state.join(crdt::State::decode(other).value());
-    return state.encoded();
+    return inOneLayout(state);
 }
 
 template <class Check>
@@ -220,13 +254,50 @@ private Q_SLOTS:
     void theJoinIsCommutativeAssociativeAndIdempotent()
     {
         afterEachCrdtStep([](CrdtHistory& history, const CrdtReplica& replica) {
-            const QByteArray a = crdt::joinedState(replica.set).encoded();
-            const QByteArray b = crdt::joinedState(history.recent().set).encoded();
-            const QByteArray c = crdt::joinedState(history.recent().set).encoded();
+            const QByteArray a = inOneLayout(crdt::joinedState(replica.set));
+            const QByteArray b = inOneLayout(crdt::joinedState(history.recent().set));
+            const QByteArray c = inOneLayout(crdt::joinedState(history.recent().set));
             QCOMPARE(joinOfStates(a, a), a);
             QCOMPARE(joinOfStates(a, b), joinOfStates(b, a));
             QCOMPARE(joinOfStates(joinOfStates(a, b), c), joinOfStates(a, joinOfStates(b, c)));
         });
+    }
+
+    void anUpdateOfAPartialStateEndsLikeThatOfTheWhole()
+    {
+        int partial = 0;
+        int refused = 0;
+        for (unsigned seed = 0; seed < 20; ++seed) {
+            std::mt19937 random(seed);
+            const crdt::Type type = seed % 2 == 0 ? crdt::Type::Set : crdt::Type::Map;
+            QByteArray bytes = inOneLayout({});
+            for (quint64 counter = 1; counter < 500; ++counter) {
+                const crdt::Update update = anyUpdateOfMany(type, random);
+                const Dot dot{ActorId{100 - random() % (1 + counter / 100)}, counter};
+                const std::optional<crdt::State> part = crdt::State::decodeFor(bytes, update);
+                const QByteArray outcome = outcomeOf(part, update, dot);
+                QCOMPARE(outcome, outcomeOf(crdt::State::decode(bytes), update, dot));
+                partial += part->isPartial() ? 1 : 0;
+                refused += outcome.contains("would have") ? 1 : 0;
+                bytes = outcome.startsWith("refused") ? bytes : outcome;
+            }
+        }
+        QCOMPARE_GT(partial, 5000);
+        QCOMPARE_GT(refused, 100);
+    }
+
+    void anUpdateLeavesTheBytesOfOtherItems()
+    {
+        CrdtReplica replica{ActorId{1}};
+        const auto put = [&replica](int number) {
+            const crdt::Item item{QByteArray::number(number), "value"};
+            return replica.write({crdt::Type::Map, {{crdt::Change::Verb::Put, item}}});
+        };
+        for (int number = 100; number < 200; ++number)
+            QVERIFY(put(number));
+        const QByteArray others = replica.set.encoded().last(1000);
+        QVERIFY(put(100));
+        QVERIFY(replica.set.encoded().endsWith(others));
     }
 
     void theHistoriesHaveFolds()
@@ -262,7 +333,7 @@ private Q_SLOTS:
                 {crdt::Type::Map, {{i % 2 == 0 ? Put : Increment, {QByteArray::number(i), {}, 1}}}}));
             QVERIFY(replica.write({crdt::Type::Map, {{Remove, {QByteArray::number(i)}}}}));
         }
-        QCOMPARE(replica.set.encoded().size(), fresh + 3); // three counters have a second byte
+        QCOMPARE(replica.set.encoded().size(), fresh + 2); // two counters have a second byte
     }
 
     void jsonKeepsEveryByteAndNumber()

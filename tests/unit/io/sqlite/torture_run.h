@@ -227,6 +227,7 @@ private:
             auto opened = SqliteStore::open(options);
             if (opened) {
                 m_store = std::move(*opened);
+                m_store->finalizeFormat();
                 const bool failed = !before && struck() && m_fault.kind == Fault::Kind::Fails;
                 check(!failed || m_disk.struckCall() != Call::Sync,
                       "a store whose opening could not sync does not open");

@@ -5,6 +5,7 @@
 #include "nodecore/io/sqlite/sqlite_store.h"
 #include "tests/unit/engine/storage/store_contract.h"
 
+#include <array>
 #include <map>
 #include <random>
 
@@ -85,6 +86,14 @@ private:
             else
                 batch.putObject(slot, *Key::fromBytes(QByteArray::number(key)), bytes(), below(3) > 0);
         }
+        if (below(4) == 0) { // the store writes a patch of a row that it has, or of another patch
+            QByteArray& value = m_edited.at(below(m_edited.size()));
+            const QByteArray key = "edited " + QByteArray::number(&value - m_edited.data());
+            if (value.isEmpty() || below(10) == 0)
+                std::generate_n(value.fill(0, 1100).begin(), 1100, std::minstd_rand(number));
+            batch.putObject(Slot{3}, *Key::fromBytes(key), value.replace(0, 2, QByteArray::number(number)),
+                            true);
+        }
         const QByteArray hint = QByteArray::number(below(20));
         if (below(4) == 0)
             batch.remove(SideTable::Hints, hint);
@@ -113,6 +122,7 @@ private:
     }
 
     std::mt19937_64 m_random;
+    std::array<QByteArray, 2> m_edited;
 };
 
 // So small that a few groups are a fold, and some folds a checkpoint.
