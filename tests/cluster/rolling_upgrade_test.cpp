@@ -7,6 +7,7 @@
 #include "nodecore/admin/rolling/surveyor.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/engine/wire/hello.h"
+#include "nodecore/io/sqlite/tables/schema.h"
 #include "tests/cluster/retrying_clients.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"
@@ -38,6 +39,7 @@ private Q_SLOTS:
     void upgradedNodesKeepSpeakingTheOlderProtocol();
     void aNodeGoesBackBeforeFinalizing();
     void finalizingChangesAllLinks();
+    void onlyAFinalizedClusterTakesItsBackups();
     void aRollingRestartKeepsTheFinalizedProtocol();
     void aNodeKeepsRunningIfItsNextProgramIsUnfit();
     void anotherNodeAtTheAddressOfAMemberDoesNotCount();
@@ -62,6 +64,9 @@ private:
     bool succeeds(const QString& line);
     // For each node: its version in use, and the versions of its links.
     QList<int> versionsSpoken();
+    quint32 schemaOf(int node) const { return checkHeader(path(node, "/ringmaster.db")).value(); }
+    // Changes a set, takes the next backup, and returns its format.
+    int formatOfBackup(int number);
 
     QTemporaryDir m_folder;
     std::vector<std::unique_ptr<RingnodeProcess>> m_nodes;
@@ -117,6 +122,16 @@ QList<int> RollingUpgradeTest::versionsSpoken()
     return versions;
 }
 
+int RollingUpgradeTest::formatOfBackup(int number)
+{
+    const QString folder = m_folder.filePath(u"backups"_s);
+    QFile manifest(folder + u"/00000%1.manifest"_s.arg(number));
+    if (!succeeds(u"set add tags %1"_s.arg(number)) || !succeeds(u"backup "_s + folder) ||
+        !manifest.open(QIODevice::ReadOnly))
+        return 0;
+    return QJsonDocument::fromJson(manifest.readLine())["format"_L1].toInt();
+}
+
 void RollingUpgradeTest::initTestCase()
 {
     for (int node = 0; node < 3; ++node) {
@@ -164,11 +179,25 @@ void RollingUpgradeTest::aNodeGoesBackBeforeFinalizing()
 
 void RollingUpgradeTest::finalizingChangesAllLinks()
 {
+    QCOMPARE(formatOfBackup(1), 2);
+    QCOMPARE(schemaOf(0), 4U);
     const int retries = m_load->retries;
     QVERIFY(succeeds(u"cluster finalize --yes"_s));
     QTRY_COMPARE_WITH_TIMEOUT(versionsSpoken(), QList<int>(9, newer), patienceMs);
     QCOMPARE(m_load->retries, retries);
     QVERIFY(ask(u"cluster finalize"_s).output.contains("already uses"));
+    QTRY_COMPARE_WITH_TIMEOUT(schemaOf(0), 5U, patienceMs);
+}
+
+void RollingUpgradeTest::onlyAFinalizedClusterTakesItsBackups()
+{
+    QCOMPARE(formatOfBackup(2), 4);
+    RingnodeProcess other(RingnodeProcess::alone(u"other"_s, path(9, ""))
+                          << u"--offer-protocol"_s << QString::number(older));
+    QVERIFY2(other.waitUntilServing(), qPrintable(other.log()));
+    const RingctlResult refused = ringctl({u"restore"_s, m_folder.filePath(u"backups"_s), u"--yes"_s}, {},
+                                          urlOfAddress(other.listening(u"http"_s)).toString());
+    QVERIFY2(refused.exitCode != 0 && refused.errors.contains("too old for this data"), refused.errors);
 }
 
 void RollingUpgradeTest::aRollingRestartKeepsTheFinalizedProtocol()

@@ -201,8 +201,8 @@ Result<SegmentContents> BackupFolder::load(const SavedSegment& segment) const
         counts->merging = 0;
     if (segment.counts.sealed == 0)
         counts->sealed = 0;
-    if (segment.counts.recent == 0)
-        counts->recent = 0;
+    if (segment.counts.ofProtocol13 == 0)
+        counts->ofProtocol13 = 0;
     if (*counts != segment.counts)
         return badFile(last, u"it does not have the keys that the manifest counts"_s);
     return contents;

@@ -30,7 +30,7 @@ constexpr int manifestFormat = 4;
 
 int manifestFormatFor(const BackupCounts& counts)
 {
-    if (counts.recent > 0)
+    if (counts.ofProtocol13 > 0)
         return manifestFormat;
     if (counts.sealed > 0)
         return sealedManifestFormat;
@@ -51,8 +51,8 @@ QJsonObject countsJson(const BackupCounts& counts)
         json.insert("merging_keys"_L1, counts.merging);
     if (counts.sealed > 0)
         json.insert("sealed_keys"_L1, counts.sealed);
-    if (counts.recent > 0)
-        json.insert("protocol_13_keys"_L1, counts.recent);
+    if (counts.ofProtocol13 > 0)
+        json.insert("protocol_13_keys"_L1, counts.ofProtocol13);
     return json;
 }
 
@@ -74,7 +74,7 @@ SavedSegment savedSegmentFrom(JsonReader& from)
                       .reserved = from.integerOr("reserved_keys"_L1, 0),
                       .merging = from.integerOr("merging_keys"_L1, 0),
                       .sealed = from.integerOr("sealed_keys"_L1, 0),
-                      .recent = from.integerOr("protocol_13_keys"_L1, 0)};
+                      .ofProtocol13 = from.integerOr("protocol_13_keys"_L1, 0)};
     from.each("files"_L1, maxFilesOfSegment, [&](JsonReader& file) {
         segment.files.append({file.requiredText("sha256"_L1, maxNameLength), file.integerOr("bytes"_L1, 0)});
         if (!isSha256(segment.files.last().sha256)) // it becomes a part of a path

@@ -77,9 +77,9 @@ private:
     Result<void> checkProtocol()
     {
         const BackupCounts counts = m_backup.manifest().counts();
-        if (counts.merging == 0 && counts.recent == 0)
+        if (counts.merging == 0 && counts.ofProtocol13 == 0)
             return {};
-        const quint16 needed = counts.recent > 0 ? firstVersionWithKindsOfWrite : oldestProtocolVersion;
+        const quint16 needed = counts.ofProtocol13 > 0 ? firstVersionWithKindsOfWrite : oldestProtocolVersion;
         return askAnySource(m_port, m_target, {"GET", route::versions.data(), {}, {}})
             .and_then([needed](const QByteArray& body) {
                 return checkProtocolInUse(objectFrom(body).value_or(QJsonObject()), needed);

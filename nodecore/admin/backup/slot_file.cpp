@@ -5,6 +5,7 @@
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/crdt/folding.h"
 #include "nodecore/engine/version/crdt/past.h"
+#include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
@@ -24,7 +25,7 @@ BackupCounts& BackupCounts::operator+=(const BackupCounts& other)
     reserved += other.reserved;
     merging += other.merging;
     sealed += other.sealed;
-    recent += other.recent;
+    ofProtocol13 += other.ofProtocol13;
     return *this;
 }
 
@@ -51,7 +52,7 @@ Result<BackupCounts> countsOf(const SegmentContents& contents)
                            .siblings = static_cast<qint64>(set->siblingCount()),
                            .merging = crdt::showsJoined(*set) ? 1 : 0,
                            .sealed = crdt::hasSeal(*set) ? 1 : 0,
-                           .recent = set->lastRenewal() > 0 || crdt::hasCounterLayout(record.set) ? 1 : 0};
+                           .ofProtocol13 = crdt::needsProtocol13(*set) ? 1 : 0};
         }
     }
     return counts;

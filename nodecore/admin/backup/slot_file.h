@@ -17,12 +17,12 @@ struct SlotContents {
 using SegmentContents = std::map<Slot, SlotContents>;
 
 struct BackupCounts {
-    qint64 keys = 0;     // with a value; without the reserved ones
-    qint64 siblings = 0; // of these keys, tombstones beside values included
-    qint64 reserved = 0; // keys with a value in which the cluster keeps its own records
-    qint64 merging = 0;  // keys with a counter, a set or a map; earlier releases do not count them
-    qint64 sealed = 0;   // keys with a state for which crdt::hasSeal() is true
-    qint64 recent = 0;   // keys with a renewal or a state that needs peer protocol 13
+    qint64 keys = 0;         // with a value; without the reserved ones
+    qint64 siblings = 0;     // of these keys, tombstones beside values included
+    qint64 reserved = 0;     // keys with a value in which the cluster keeps its own records
+    qint64 merging = 0;      // keys with a counter, a set or a map; earlier releases do not count them
+    qint64 sealed = 0;       // keys with a state for which crdt::hasSeal() is true
+    qint64 ofProtocol13 = 0; // keys for which crdt::needsProtocol13() is true
     BackupCounts& operator+=(const BackupCounts& other);
     friend bool operator==(const BackupCounts&, const BackupCounts&) = default;
 };

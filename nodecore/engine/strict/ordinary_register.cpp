@@ -146,7 +146,8 @@ Result<PutResponse> OrdinaryRegister::change(const PutRequest& write, const wire
     if (crdt::concerns(edit, next)) {
         edit.priorRead = std::make_shared<const SiblingSet>(shown(clocks));
         const Result<crdt::Written> state = crdt::write(
-            std::move(edit), next, m_key, [minter](const VersionVector&) { return minter; }, written.at);
+            std::move(edit), next, m_key, [minter](const VersionVector&) { return minter; }, written.at,
+            crdt::Layout::Counters);
         if (!state)
             return std::unexpected(state.error());
         written = *state;

@@ -39,7 +39,15 @@ PendingBatch pendingBatch(WriteBatch batch, Store::WriteDone done)
 
 namespace {
 
-constexpr qsizetype mostJournalPatchBytes = 8192;
+// The same bytes are written again to replace a damaged copy on the disk, which must not become their base.
+QByteArray journalPatchOf(const PendingChange& pending)
+{
+    constexpr qsizetype mostBytes = 8192;
+    const QByteArray& value = pending.change.next.bytes;
+    return pending.mayBePatched && pending.previous.bytes != value
+               ? patchOf(pending.previous.bytes, value, mostBytes)
+               : QByteArray();
+}
 
 void sumUp(PendingChange& pending)
 {
@@ -85,9 +93,7 @@ GroupRow journalRowOf(std::vector<PendingBatch>& group)
         for (PendingChange& pending : batch.changes) {
             sumUp(pending);
             Change& change = pending.change;
-            const QByteArray patch = pending.mayBePatched ? patchOf(pending.previous.bytes, change.next.bytes,
-                                                                    mostJournalPatchBytes)
-                                                          : QByteArray();
+            const QByteArray patch = journalPatchOf(pending);
             change.isPatched = !patch.isEmpty();
             row.patchedBytes += change.isPatched ? change.next.bytes.size() : 0;
             encoder.add(change, patch);

@@ -195,7 +195,7 @@ void Writer::remember(CommittedRow row)
 {
     m_nextSeq = row.seq + 1;
     m_sheets->addLoad(row.bytes, m_options.now());
-    m_merges->addLoad(row.bytes, row.bytesToFree);
+    m_merges->addLoad(row.bytes + row.patchedBytes, row.bytesToFree);
     if (const qint64 logged = row.bytes + 2 * m_workspace->freePages->pageBytes(); row.sheets == 0)
         m_workspace->log.count({logged, logged});
     m_folds->add(std::move(row));

@@ -46,13 +46,15 @@ QByteArray updateIn(const Edit& edit)
     return edit.isUpdate ? edit.content.value_or(QByteArray()) : QByteArray();
 }
 
-// A replica only copies the value of a renewal, which costs a fraction of applying an update.
-bool doesDeltaPay(const Edit& edit, const Sibling& updated, qsizetype leastSaving)
+// A replica only copies the value of a renewal, which costs a fraction of applying an update. It never
+// changes the layout of a state.
+bool doesDeltaPay(const Edit& edit, const Sibling& updated, qsizetype leastSaving, crdt::Layout layout)
 {
     constexpr qsizetype renewalsPerUpdate = 8;
     if (!edit.isUpdate)
         return updated.value.size() * renewalsPerUpdate >= leastSaving;
-    return crdt::labelIn(updated.metadata) && updated.value.size() - updateIn(edit).size() >= leastSaving;
+    return crdt::labelIn(updated.metadata) && crdt::layoutOf(updated.value) == layout &&
+           updated.value.size() - updateIn(edit).size() >= leastSaving;
 }
 
 // Returns a callback that passes on the minted set once it is durable.
@@ -250,9 +252,10 @@ void DotMinter::mint(const Key& key, Edit edit, Done done)
         return done(std::move(minted));
     if (const Result<void> fits = checkBounds(at, key, held->set, minted->encoded.size()); !fits)
         return done(std::unexpected(fits.error()));
-    const std::optional<quint64> base = updated && doesDeltaPay(edit, *updated, m_leastDeltaSaving)
-                                            ? std::optional(updated->checksum)
-                                            : std::nullopt;
+    const std::optional<quint64> base =
+        updated && doesDeltaPay(edit, *updated, m_leastDeltaSaving, m_layout())
+            ? std::optional(updated->checksum)
+            : std::nullopt;
     m_records.siblings.note(key, siblingsBefore, held->set.siblingCount());
     RecordBatch batch;
     m_records.put(batch, at, key, *held);

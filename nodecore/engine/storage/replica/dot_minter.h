@@ -100,7 +100,7 @@ private:
     OwnActor& m_actor;
     SetMerger& m_merger;
     qsizetype m_leastDeltaSaving = 0;
-    std::function<crdt::Layout()> m_layout = [] { return crdt::Layout::Counters; };
+    std::function<crdt::Layout()> m_layout = [] { return crdt::Layout::Ages; };
     UnderWayList m_underWay; // oldest first
     QSet<Key> m_heldBack;
     std::vector<std::function<void()>> m_waiting; // mints that wait for a new actor

@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/crdt/marks.h"
+#include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
@@ -75,11 +76,7 @@ void carryOut(const FoldOrder& order, State& state, ActorId writer)
 bool hasSeal(const SiblingSet& set)
 {
     return set.hasStates() && std::ranges::any_of(set.allSiblings(), [](const Sibling& version) {
-               const QByteArrayView state = labelIn(version.metadata)
-                                                ? QByteArrayView(version.value)
-                                                : metadataField(version.metadata, metadata_tag::crdtRemains)
-                                                      .value_or(QByteArrayView());
-               return !State::foldingIn(state).sealed.isEmpty();
+               return !State::foldingIn(encodedStateIn(version)).sealed.isEmpty();
            });
 }
 

@@ -39,6 +39,20 @@ State stateIn(const Sibling& version, std::optional<ItemName> only)
     return remains ? State::decode(remains->toByteArray(), only).value_or(State()) : State();
 }
 
+QByteArrayView encodedStateIn(const Sibling& version)
+{
+    return labelIn(version.metadata)
+               ? QByteArrayView(version.value)
+               : metadataField(version.metadata, metadata_tag::crdtRemains).value_or(QByteArrayView());
+}
+
+bool needsProtocol13(const SiblingSet& set)
+{
+    return std::ranges::any_of(set.allSiblings(), [](const Sibling& version) {
+        return version.renewal.stamp != 0 || layoutOf(encodedStateIn(version)) == Layout::Counters;
+    });
+}
+
 bool hasExpired(const Sibling& version, const std::vector<Sibling>& all, std::optional<WallTime> at)
 {
     if (!isOver(version, at))

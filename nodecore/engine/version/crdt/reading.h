@@ -13,6 +13,10 @@ namespace ringmaster::crdt {
 // Returns the version's state, or the remains that a tombstone or a plain value carries.
 // only: see State::decode().
 State stateIn(const Sibling& version, std::optional<ItemName> only = {});
+// The same without decoding it; no bytes if the version has none.
+QByteArrayView encodedStateIn(const Sibling& version);
+// True if the set has a renewal, or a state that release 0.3.0 would take for an empty one.
+bool needsProtocol13(const SiblingSet& set);
 // True if the version and all others of its origin have expired at that time.
 bool hasExpired(const Sibling& version, const std::vector<Sibling>& all, std::optional<WallTime> at);
 // True if the first version expires later than the second.

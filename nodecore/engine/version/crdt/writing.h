@@ -23,7 +23,7 @@ using ChooseMinter = std::function<SpareActors::Minter(const VersionVector&)>;
 // Like apply(), but the new version carries the states of all that it replaces. It changes nothing if it
 // returns Conflict or TooLarge.
 [[nodiscard]] Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMinter& choose,
-                                    WallTime now, Layout layout = Layout::Counters);
+                                    WallTime now, Layout layout);
 
 // SiblingSet::adoptEntry(), for versions that must not count. If they have carried other actors' states, the
 // set also forgets that it has replaced those.

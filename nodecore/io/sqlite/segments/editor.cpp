@@ -86,8 +86,11 @@ Result<bool> Editor::putAsPatch(const Change& change, size_t stripe)
     if (!change.isPatched || m_hasMetDamage || change.next.bytes.size() <= maxInlineBytes)
         return false;
     const Result<FoundEntry> old = findEntry(m_tables, *m_draft.stripes[stripe], {change.area, change.name});
-    const Result<QByteArray> row = old.and_then([this](const FoundEntry& found) {
-        return found.entry.largeRow != 0 ? m_tables.rowOf(found.entry) : QByteArray();
+    // A value that has shrunk must give its space back.
+    const qsizetype largestRow = change.next.bytes.size() + change.next.bytes.size() / 8;
+    const Result<QByteArray> row = old.and_then([&](const FoundEntry& found) {
+        const bool isUsable = found.entry.largeRow != 0 && found.entry.rowSize <= largestRow;
+        return isUsable ? m_tables.rowOf(found.entry) : QByteArray();
     });
     if (!row) {
         m_hasMetDamage = row.error().code == ErrorCode::Damaged;

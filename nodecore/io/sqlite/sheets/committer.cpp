@@ -207,7 +207,8 @@ Result<void> Committer::commit(std::vector<PendingBatch>& batches)
         return written;
     const quint64 seq = m_nextSeq++;
     const size_t sheets = sheetsFor(row.bytes.size());
-    m_unsyncedSheets += sheets;
+    const size_t sheetsSaved = sheetsFor(row.patchedBytes);
+    m_unsyncedSheets += sheets + sheetsSaved;
     if (m_settings.syncEachCommit || row.needsSync || 2 * m_unsyncedSheets >= m_settings.sheets.mostBacklog) {
         if (Result<void> synced = sync(); !synced)
             return synced;
@@ -217,7 +218,7 @@ Result<void> Committer::commit(std::vector<PendingBatch>& batches)
     m_settings.commitMark->advance(m_rows.back());
     // The owner must hear of the commit before it hears of its fold.
     m_mailbox.post({WriterEvent::Kind::Committed, std::exchange(batches, {}), seq, {}});
-    handOver(sheets, sheetsFor(row.patchedBytes));
+    handOver(sheets, sheetsSaved);
     return {};
 }
 

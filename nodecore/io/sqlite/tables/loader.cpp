@@ -91,7 +91,8 @@ Result<void> applyPatches(Connection& connection, Loading loading, LoadedStore& 
     if (std::ranges::none_of(changes, &Change::isPatched))
         return {};
     segments::BlobTables blobs(connection);
-    const Result<segments::Manifest> manifest = segments::loadManifest(blobs, loading);
+    // A rebuild gets past a damaged manifest, and an opening notices it later.
+    const Result<segments::Manifest> manifest = segments::loadManifest(blobs, Loading::WhatIsLeft);
     if (!manifest)
         return std::unexpected(manifest.error());
     QHash<std::pair<Area, QByteArray>, Change*> newest;
@@ -105,7 +106,7 @@ Result<void> applyPatches(Connection& connection, Loading loading, LoadedStore& 
         if (!value) {
             const segments::Place place{change->area, change->name};
             const Result<Value> folded = segments::find(blobs, manifest->stripeAt(place), place);
-            if (!folded && folded.error().code != ErrorCode::Damaged)
+            if (!folded && folded.error().code != ErrorCode::Damaged && loading == Loading::Whole)
                 return std::unexpected(folded.error());
             if (folded)
                 value = isResultOf(folded->bytes, patch) ? folded->bytes : patched(folded->bytes, patch);

@@ -26,7 +26,7 @@ QStringList creation()
         QStringLiteral("PRAGMA auto_vacuum=2"),
         QStringLiteral("BEGIN"),
         QStringLiteral("PRAGMA application_id=%1").arg(ourApplicationId),
-        QStringLiteral("PRAGMA user_version=%1").arg(ourSchemaVersion),
+        QStringLiteral("PRAGMA user_version=%1").arg(schemaBeforePatches),
         QStringLiteral(
             "CREATE TABLE records(area INTEGER NOT NULL, name BLOB NOT NULL, live INTEGER NOT NULL, "
             "bytes BLOB NOT NULL, PRIMARY KEY(area, name)) WITHOUT ROWID"),

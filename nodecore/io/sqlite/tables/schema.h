@@ -18,10 +18,10 @@ namespace ringmaster {
 
 inline constexpr quint32 ourApplicationId = 0x524e474d; // "RNGM"
 // Schema 5 adds patches. A store keeps schema 4, which release 0.3.0 can open, until Store::finalizeFormat().
-inline constexpr quint32 ourSchemaVersion = 4;
+inline constexpr quint32 schemaBeforePatches = 4;
 inline constexpr quint32 schemaWithPatches = 5;
 // While upgrade/store_upgrade.h is at work. Every earlier release refuses such a file as too new.
-inline constexpr quint32 schemaInUpgrade = 1'000'000 + ourSchemaVersion;
+inline constexpr quint32 schemaInUpgrade = 1'000'000 + schemaBeforePatches;
 
 // Creates a database, completely or not at all, even if the machine stops meanwhile. maxPages: maximum size
 // in pages, 0 for none.

@@ -51,7 +51,7 @@ bool isUpToDate(Connection& connection)
     from.varint();
     const quint32 schema = schemaOf(connection);
     return segments::readPlace(from).area == companionAreasEnd &&
-           (schema == ourSchemaVersion || schema == schemaWithPatches);
+           (schema == schemaBeforePatches || schema == schemaWithPatches);
 }
 
 segments::Manifest withAllStripes(const segments::Manifest& stored)
@@ -196,7 +196,7 @@ Result<void> runUpgrade(const QString& database, segments::Manifest manifest,
     segments::SharedManifest shared(std::move(manifest));
     return segments::Editor::on(connection, **keyed, shared)
         .and_then([&](const auto& editor) { return moveAllRows(connection, *editor, options); })
-        .and_then([&] { return connection.execute(u"PRAGMA user_version=%1"_s.arg(ourSchemaVersion)); })
+        .and_then([&] { return connection.execute(u"PRAGMA user_version=%1"_s.arg(schemaBeforePatches)); })
         .and_then([&] { return copyLog(connection); });
 }
 
@@ -244,7 +244,7 @@ bool needsUpgrade(const QString& database)
 // 0.3.0 raises the schema to 4 when its cluster uses peer protocol 12, and an earlier migration has ended.
 Result<void> checkRollingUpgrade(const QString& database)
 {
-    if (checkHeader(database).value_or(ourSchemaVersion) >= ourSchemaVersion)
+    if (checkHeader(database).value_or(schemaBeforePatches) >= schemaBeforePatches)
         return {};
     return failure(
         ErrorCode::Conflict,

@@ -6,6 +6,7 @@
 #include "nodecore/engine/strict/register.h"
 #include "nodecore/engine/strict/version_skip.h"
 #include "nodecore/engine/version/crdt/overlap.h"
+#include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/io/sqlite/damage/rebuild.h"
 #include "nodecore/io/sqlite/upgrade/store_upgrade.h"
@@ -264,10 +265,10 @@ void SetAsideMerge::skipTooNew()
 {
     std::erase_if(m_sets, [this](const ReceivedSet& saved) {
         const SiblingSet set = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet());
-        const bool isTooNew = set.lastRenewal() != 0;
+        const bool isTooNew = crdt::needsProtocol13(set);
         if (isTooNew)
             count(saved.key,
-                  KeyMerge{QStringLiteral("Renewed values need a finalized cluster. "
+                  KeyMerge{QStringLiteral("The value needs a finalized cluster. "
                                           "Upgrade all nodes, then run \"ringctl cluster finalize\".")});
         return isTooNew;
     });

@@ -154,7 +154,9 @@ private Q_SLOTS:
         const SpareActors::Minter retired{saved.siblings().front().dot.actor};
         const Edit more{
             .content = changeOfFields(Verb::Increment).encoded(), .replacesAll = true, .isUpdate = true};
-        QVERIFY(crdt::write(more, saved, keyOf("k"), [&](const VersionVector&) { return retired; }, {}));
+        QVERIFY(crdt::write(
+            more, saved, keyOf("k"), [&](const VersionVector&) { return retired; }, {},
+            crdt::Layout::Counters));
         QCOMPARE(crdt::overlapOf(saved, unfolded), crdt::Overlap::Known);
         QCOMPARE(crdt::overlapOf(saved, cluster.read()), crdt::Overlap::Folded);
     }

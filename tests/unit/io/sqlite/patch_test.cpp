@@ -181,6 +181,25 @@ private Q_SLOTS:
         QCOMPARE(durable(disk.store(), 1, "k"), Bytes(withNewHead(value, 9)));
     }
 
+    void aValueThatShrinksGivesItsRowBack()
+    {
+        PatchingStore disk;
+        const QByteArray value = noise(200'000);
+        disk.fold(put(1, "k", value));
+        disk.fold(put(1, "k", value.first(2000)));
+        disk.rest();
+        QCOMPARE(disk.sql(u"SELECT sum(length(bytes)) FROM large_values"_s).toInt(), 2000);
+    }
+
+    void theSameBytesAreWrittenWholeToMendTheDisk()
+    {
+        PatchingStore disk;
+        disk.fold(put(1, "k", noise(2000)));
+        disk.postponeFolds();
+        disk.commit(put(1, "k", noise(2000)));
+        QCOMPARE_GT(disk.journalBytes(), 2000);
+    }
+
     void aDamagedBaseIsNotShownAfterAKill()
     {
         PatchingStore disk;

@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(needsUpgrade(disk.databasePath()));
         QCOMPARE_GT(upgradeWithKills(disk), 2U);
         QVERIFY(contentOf(disk.store()) == before);
-        QCOMPARE(disk.sql(u"PRAGMA user_version"_s).toUInt(), ourSchemaVersion);
+        QCOMPARE(disk.sql(u"PRAGMA user_version"_s).toUInt(), schemaBeforePatches);
         QCOMPARE(disk.sql(u"SELECT count(*) FROM records WHERE area NOT IN (65536, 65537, 65538, 65542)"_s),
                  0);
         QVERIFY(!needsUpgrade(disk.databasePath()));
@@ -144,7 +144,7 @@ private Q_SLOTS:
         turnIntoSchema(disk, 4, {slotCount / 2});
         disk.options().upgrading = [](int percent) { return percent < 70; };
         QCOMPARE(SqliteStore::open(disk.options()).error().code, ErrorCode::Unavailable);
-        QCOMPARE_GT(checkHeader(disk.databasePath()).value(), ourSchemaVersion);
+        QCOMPARE_GT(checkHeader(disk.databasePath()).value(), schemaBeforePatches);
     }
 
     void aFullDiskIsRefusedBeforeAnythingChanges()

@@ -129,8 +129,8 @@ private Q_SLOTS:
                 return SpareActors::Minter{ActorId{quint64(by)}, 0};
             };
             SiblingSet side;
-            QVERIFY(
-                crdt::write({.content = update.encoded(), .isUpdate = true}, side, keyOf("k"), minter, {}));
+            QVERIFY(crdt::write({.content = update.encoded(), .isUpdate = true}, side, keyOf("k"), minter, {},
+                                crdt::Layout::Counters));
             both.merge(side);
         }
         const TopicRecord record = recordFor({keyOf("k"), both.encoded()});
