@@ -201,11 +201,16 @@ void Writer::remember(CommittedRow row)
     m_folds->add(std::move(row));
 }
 
+bool Writer::wantsShortCheckpoint() const
+{
+    return m_state == State::Ok && m_workspace->log.likelyBytes() >= m_options.checkpointBytes / 4;
+}
+
 void Writer::checkpointIfDue()
 {
-    const bool isShortOneDue = m_workspace->log.likelyBytes() >= m_options.checkpointBytes / 4 &&
-                               m_options.now() - m_lastCheckpoint >= m_options.checkpointInterval;
-    if (m_state != State::Failed && (m_workspace->log.isLong() || (isShortOneDue && m_state == State::Ok)))
+    const bool isShortOneDue =
+        wantsShortCheckpoint() && m_options.now() - m_lastCheckpoint >= m_options.checkpointInterval;
+    if (m_state != State::Failed && (m_workspace->log.isLong() || isShortOneDue))
         checkpoint();
 }
 
@@ -288,7 +293,7 @@ std::optional<milliseconds> Writer::patience() const
     if (m_folds->isRunning() || m_merges->hasWork() || m_workspace->freePages->hasExcess() || m_mustShrink ||
         m_state == State::Full)
         return m_options.recoveryInterval;
-    if (m_folds->isWorthWaking() || m_merges->hasSlack())
+    if (m_folds->isWorthWaking() || m_merges->hasSlack() || wantsShortCheckpoint())
         return idleBeforeFold;
     if (m_sheets->isRetired())
         return m_options.recoveryInterval; // the disk was too full for its fold or its drop

@@ -73,6 +73,7 @@ private:
     Result<void> appendToJournal(const QByteArray& row, bool isSynced);
     void delegateCommits();
     void remember(CommittedRow row);
+    bool wantsShortCheckpoint() const;
     void checkpointIfDue();
     void checkpoint();
     Result<void> tryCheckpoint();
