@@ -15,8 +15,8 @@ add_custom_target(ringmaster_build_name BYPRODUCTS build.cpp VERBATIM
         "-DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/build.cpp" -P "${CMAKE_SOURCE_DIR}/packaging/cmake/name_build.cmake")
 target_sources(ringmaster_base PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/build.cpp")
 
-# checksum.cpp includes a header that is a whole library, with macros of its own.
-ringmaster_group(engine HEADERS engine USES ringmaster_base PRIVATELY OpenSSL::Crypto
+# checksum.cpp includes a header with macros of its own.
+ringmaster_group(engine HEADERS engine USES ringmaster_base PRIVATELY OpenSSL::Crypto "${RINGMASTER_LIBXXHASH}"
     HOT . index+repair membership node request storage+strict+repair/reaping version/checksum.cpp)
 
 ringmaster_group(protocol HEADERS engine USES ringmaster_engine HOT .)

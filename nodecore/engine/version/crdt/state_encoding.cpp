@@ -57,15 +57,37 @@ bool isBefore(const Entry& one, const Entry& next)
     return (one.type == next.type && one.name < next.name) || one.identity() < next.identity();
 }
 
-// Returns the entry's place, and looks at nothing else.
-ItemName passEntry(ByteReader& from)
+ItemName placeOfFirst(std::string_view entries)
 {
+    ByteReader from(entries);
     const auto type = static_cast<Type>(from.varint() / 4 % 4);
     std::ignore = from.varint();
-    const std::string_view name = viewOf(from.view(from.remaining()));
-    if (type != Type::Set)
-        std::ignore = from.view(from.remaining());
-    return {type, name};
+    return {type, viewOf(from.view(from.remaining()))};
+}
+
+// Checks only the bounds, and so takes a third of the time that a ByteReader would. Returns no bytes if there
+// are no further entries.
+std::string_view withoutFirst(quint64 count, std::string_view entries)
+{
+    size_t at = 0;
+    const auto nextNumber = [&at, entries] {
+        quint32 number = 0;
+        for (quint32 shift = 0; at < entries.size(); shift += 7) {
+            const auto byte = static_cast<quint8>(entries[at++]);
+            number |= (byte & 0x7FU) << (shift % 32);
+            if (byte < 0x80)
+                break;
+        }
+        return number;
+    };
+    for (; count > 0; --count) {
+        const auto type = static_cast<Type>(nextNumber() / 4 % 4);
+        nextNumber();
+        at += nextNumber();
+        if (type != Type::Set)
+            at += nextNumber();
+    }
+    return entries.substr(std::min(at, entries.size()));
 }
 
 void writeEntry(ByteWriter& to, const Entry& entry, quint64 actorIndex, quint64 dot)
@@ -104,24 +126,31 @@ public:
     bool hasFailed() const { return m_from.failed(); }
     quint64 entriesLeft() const { return m_left; }
     std::string_view rest() const { return m_bytes.substr(m_bytes.size() - size_t(m_from.remaining())); }
-    bool hasOnly(Type type) const { return m_isUniform && m_left > 0 && std::get<Type>(nextPlace()) == type; }
+    bool hasOnly(Type type) const
+    {
+        return m_isUniform && m_left > 0 && std::get<Type>(placeOfFirst(rest())) == type;
+    }
 
     // Comparing a name costs as much as passing an entry, so most entries are passed blindly.
     void passUpTo(ItemName item)
     {
-        for (const quint64 stride : {32, 1}) {
-            for (ByteReader ahead = m_from; m_left >= stride; m_left -= stride, m_from = ahead) {
-                for (quint64 blind = 1; blind < stride; ++blind)
-                    passEntry(ahead);
-                if (passEntry(ahead) >= item || ahead.failed())
+        if (hasFailed())
+            return;
+        std::string_view entries = rest();
+        for (const quint64 stride : {64, 1}) {
+            for (; m_left >= stride; m_left -= stride) {
+                const std::string_view last = withoutFirst(stride - 1, entries);
+                if (last.empty() || placeOfFirst(last) >= item)
                     break;
+                entries = withoutFirst(1, last);
             }
         }
+        m_from = ByteReader(entries);
     }
 
     void readThrough(ItemName item)
     {
-        while (m_left > 0 && !hasFailed() && nextPlace() <= item)
+        while (m_left > 0 && !hasFailed() && placeOfFirst(rest()) <= item)
             readEntry();
     }
 
@@ -136,12 +165,6 @@ public:
     }
 
 private:
-    ItemName nextPlace() const
-    {
-        ByteReader ahead = m_from;
-        return passEntry(ahead);
-    }
-
     void readEntry()
     {
         --m_left;
