@@ -27,6 +27,7 @@ class Sample:
     errors: int
     cpu_us: float = 0.0  # processor time of all processes of the server, for each request
     requests: int = 0  # 0: the load does not count them
+    disk_bytes: int = 0  # what the server has read from the disk, if the load counts that
 
 
 class Series(list):

@@ -130,6 +130,11 @@ class Process:
     def cpu_ticks(self):
         return ticks_of(self.pid)
 
+    def io_count(self, field: str) -> int:
+        """A counter of /proc/PID/io, such as read_bytes."""
+        counters = dict(line.split(": ") for line in pathlib.Path(f"/proc/{self.pid}/io").read_text().splitlines())
+        return int(counters[field])
+
 
 def http_request(method, target, port, body="", fields=""):
     """A whole request for load.lua. A {key64} in it stands for 20 characters, a {key} for 15."""

@@ -3,6 +3,7 @@
 
 import contextlib
 import secrets
+from collections.abc import Iterable
 from pathlib import Path
 
 import clients
@@ -12,8 +13,8 @@ import servers
 class SyncedRedis:
     """With pki, the folder of a ClosedRing's certificates, clients and replicas use TLS and a password."""
 
-    def __init__(self, folder: Path, pki: Path | None = None) -> None:
-        self.program = servers.program("redis-server", "install redis-server")
+    def __init__(self, folder: Path, pki: Path | None = None, program: str = "") -> None:
+        self.program = program or servers.program("redis-server", "install redis-server")
         self.folder = folder
         self.pki = pki
         self.authority = str(pki / "ca.crt") if pki else ""
@@ -50,6 +51,11 @@ class SyncedRedis:
                 return bool(client.pipeline([("SET", "ready", 1), ("WAIT", 2, 100)])[1] == 2)
         except (OSError, clients.WrongAnswer):
             return False
+
+    def fill(self, commands: Iterable[clients.Command]) -> None:
+        with self.connect() as client:
+            client.fill(commands)
+            clients.expect(client.call("WAIT", 2, 25_000) == 2, "the WAIT after a fill")
 
     def cpu_ticks(self) -> float:
         return float(sum(process.cpu_ticks() for process in self.processes))
