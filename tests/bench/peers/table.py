@@ -14,6 +14,7 @@ import cliffs_of_reads
 import cliffs_of_storage
 import cliffs_of_watchers
 import cold_reads
+import costs
 import etcd_grpc
 import far_replica
 import growth
@@ -26,6 +27,7 @@ import page_cache
 import ranges
 import resp
 import servers
+import verbs
 from cold_reads import ColdNode
 from parts import NO_FIGURE, Part, Results, Row, Run, ratio_cell
 
@@ -167,11 +169,12 @@ def before_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
 
 
 CLIFFS = cliffs_of_reads.PARTS | cliffs_of_collections.PARTS | cliffs_of_storage.PARTS | cliffs_of_watchers.PARTS
-GROUPS = {"applications": list(applications.PARTS), "cliffs": list(CLIFFS)}
+GROUPS = {"applications": list(applications.PARTS), "cliffs": list(CLIFFS), "costs": ["window-options", *costs.PARTS]}
 PARTS: dict[str, Part] = {
     "etcd": etcd_rows, "far-replica": far_replica_rows, "slow-disk": slow_disk_rows, "small-memory": small_memory_rows,
     "ranges": range_rows, "range-growth": range_growth_rows, "index-writes": index_write_rows, "index-memory": index_memory_rows,
-    "merging": merging_rows, "churn": churn_rows, "before": before_rows, **applications.PARTS, **CLIFFS}
+    "merging": merging_rows, "churn": churn_rows, "before": before_rows, "verbs": verbs.rows,
+    **applications.PARTS, **CLIFFS, **costs.PARTS}
 
 
 def main(options: argparse.Namespace, folder: Path) -> None:
@@ -193,10 +196,11 @@ def main(options: argparse.Namespace, folder: Path) -> None:
 if __name__ == "__main__":
     parser = harness.argument_parser(__doc__, seconds=1)
     parser.add_argument("--only", nargs="+", choices=[*PARTS, *GROUPS], default=["etcd", "far-replica", "slow-disk"],
-                        metavar="PART", help=f"some of: {' '.join(PARTS)}, or the groups {' and '.join(GROUPS)} "
+                        metavar="PART", help=f"some of: {' '.join(PARTS)}, or the groups {', '.join(GROUPS)} "
                                              "(default: the first three; small-memory needs root)")
     parser.add_argument("--keys", type=int, default=1_000_000,
-                        help="keys of an application and of large-get, and the most of scan and disk-at-rest (default 1 M)")
+                        help="keys of an application and of large-get, a third of those of put-growth, and the most of scan, "
+                             "disk-at-rest and a bulk job of verbs (default 1 M)")
     parser.add_argument("--documents", type=int, default=applications.DOCUMENTS,
                         help=f"the most keys of the application documents (default {applications.DOCUMENTS})")
     parser.add_argument("--json", type=Path, metavar="FILE", help="documents, one a line, in place of the generated ones")
