@@ -18,6 +18,8 @@ constexpr size_t maxHintsLookedAt = 1000;
 // A damaged record counts as having a value, as its label says.
 bool showsValue(const ObjectRecord& record, WallTime now)
 {
+    if (record.soleUntil)
+        return now < *record.soleUntil;
     if (!record.live ||
         (!SiblingSet::hasExpiry(record.bytes) && SiblingSet::dotsIn(record.bytes, 2).size() < 2))
         return record.live;
@@ -33,14 +35,13 @@ Result<ObjectPage> scanForListing(StoreReader& store, const wire::KeysRequest& r
     const ObjectCursor from{request.slot, request.after};
     const std::optional<Slot> end =
         request.prefix.isEmpty() ? std::nullopt : lastSlotWithinBound(store, request);
-    if (!end)
-        return store.scan(from, request.last, maxObjectsLookedAt, maxBytesLookedAt);
     Result<ObjectPage> page = store.scanPrefix({.from = from,
-                                                .last = *end,
-                                                .prefix = request.prefix,
+                                                .last = end.value_or(request.last),
+                                                .prefix = end ? request.prefix : QByteArray(),
                                                 .maxRecords = maxObjectsLookedAt,
-                                                .maxBytes = maxBytesLookedAt});
-    if (page && !page->next && *end != request.last)
+                                                .maxBytes = maxBytesLookedAt,
+                                                .skipsSoleValues = true});
+    if (page && !page->next && end && *end != request.last)
         page->next = ObjectCursor{Slot{static_cast<quint16>(end->value + 1)}, std::nullopt};
     return page;
 }

@@ -2,7 +2,7 @@
 #include "nodecore/engine/storage/store.h"
 
 #include "nodecore/engine/version/checksum.h"
-#include "nodecore/engine/version/crdt/layout.h"
+#include "nodecore/engine/version/quick_hash.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>
@@ -58,8 +58,7 @@ bool WriteBatch::storesValue() const
 // The lengths distinguish, for example, (key "ab", bytes "c") from (key "a", bytes "bc").
 quint64 recordHash(const Key& key, QByteArrayView bytes)
 {
-    // MD5 would cost more than all else in the update of a large state. No release has hashed such a set.
-    if (constexpr qsizetype large = 1024; bytes.size() >= large && crdt::hasCounterLayout(bytes))
+    if (bytes.size() >= leastQuickHashBytes && hasQuickHash(bytes))
         return checksumOf(bytes, checksumOf(key.bytes()));
     thread_local QCryptographicHash hash(QCryptographicHash::Md5);
     hash.reset();

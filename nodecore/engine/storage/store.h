@@ -42,8 +42,9 @@ inline constexpr QByteArrayView actorEntryName = "actor";
 struct ObjectRecord {
     Slot slot;
     Key key;
-    QByteArray bytes;  // an encoded SiblingSet
-    bool live = false; // has a value, not only tombstones
+    QByteArray bytes;                       // an encoded SiblingSet
+    bool live = false;                      // has a value, not only tombstones
+    std::optional<WallTime> soleUntil = {}; // soleValueUntil() of the bytes, if a scan has left them out
 };
 
 class WriteBatch {
@@ -123,6 +124,7 @@ struct PrefixScan {
     // by the choice of `last`.
     int maxRecords = 0;
     qsizetype maxBytes = 0;
+    bool skipsSoleValues = false; // the store may return ObjectRecord::soleUntil in the place of large bytes
 };
 
 struct SideEntry {

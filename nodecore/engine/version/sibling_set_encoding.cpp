@@ -28,10 +28,13 @@
 #include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
+#include "nodecore/engine/version/quick_hash.h"
 #include "nodecore/engine/version/sibling_set_codec.h"
 #include "nodecore/engine/version/sole_value.h"
 
 #include <QtEndian>
+
+#include <limits>
 
 namespace ringmaster {
 
@@ -179,6 +182,19 @@ std::optional<Parts> partsOf(QByteArrayView bytes, OnValue onValue)
 std::optional<Parts> partsOf(QByteArrayView bytes)
 {
     return partsOf(bytes, [](const ValueHead&) {});
+}
+
+// Returns nothing unless the set is complete and has one version, which is a value.
+std::optional<Parts> partsOfSoleValue(QByteArrayView bytes, ValueHead& head)
+{
+    if (!bytes.startsWith(marker))
+        return std::nullopt;
+    size_t versions = 0;
+    const std::optional<Parts> parts = partsOf(bytes, [&](const ValueHead& value) {
+        head = value;
+        ++versions;
+    });
+    return parts && parts->flags == 0 && versions == 1 && !head.tombstone ? parts : std::nullopt;
 }
 
 // Asks about each version's head, metadata and value, without verifying the last two. Returns false for the
@@ -351,10 +367,11 @@ bool SiblingSet::hasExpiry(QByteArrayView bytes)
     });
 }
 
-bool crdt::hasCounterLayout(QByteArrayView encodedSet)
+bool hasQuickHash(QByteArrayView encodedSet)
 {
-    return hasVersion(encodedSet, [](const ValueHead&, QByteArrayView metadata, QByteArrayView value) {
-        return layoutOf(value) == Layout::Counters && labelIn(metadata);
+    return hasVersion(encodedSet, [](const ValueHead& head, QByteArrayView metadata, QByteArrayView value) {
+        return head.renewal.stamp != 0 ||
+               (crdt::layoutOf(value) == crdt::Layout::Counters && crdt::labelIn(metadata));
     });
 }
 
@@ -396,17 +413,21 @@ Soundness SiblingSet::verify(const Key& key, QByteArrayView bytes)
     return flags == FlagIncomplete ? Soundness::Incomplete : Soundness::Sound;
 }
 
+std::optional<WallTime> soleValueUntil(QByteArrayView encoded)
+{
+    ValueHead head;
+    const std::optional<Parts> parts = partsOfSoleValue(encoded, head);
+    if (!parts)
+        return std::nullopt;
+    return expiryOf(head.written, parts->body.first(head.metadataBytes), head.renewal)
+        .value_or(WallTime{std::numeric_limits<qint64>::max()});
+}
+
 std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded)
 {
-    if (!SiblingSet::hasChecksums(encoded))
-        return std::nullopt;
     ValueHead last;
-    size_t versions = 0;
-    const std::optional<Parts> parts = partsOf(encoded, [&](const ValueHead& value) {
-        last = value;
-        ++versions;
-    });
-    if (!parts || parts->flags != 0 || versions != 1 || last.tombstone)
+    const std::optional<Parts> parts = partsOfSoleValue(encoded, last);
+    if (!parts)
         return std::nullopt;
     Body body(key, parts->body);
     body.take(last);

@@ -30,7 +30,8 @@ DiskRange DiskScan::rest() const
     return {.after = segments::Bound({m_first, m_after.value_or(QByteArray())}),
             .last = m_last,
             .prefix = m_prefix,
-            .isCheck = m_disk.cache == nullptr};
+            .isCheck = m_disk.cache == nullptr,
+            .skipsSoleValues = m_skipsSoleValues};
 }
 
 const Row* DiskScan::nextLoaded()
@@ -112,6 +113,11 @@ Result<std::optional<Row>> DiskScan::nextInSegments()
             m_cursor.reset();
             ++m_stripe;
         } else if (const segments::Entry& entry = m_cursor->newest(); entry.present) {
+            if (m_skipsSoleValues && entry.soleUntil)
+                return Row{.area = entry.place.area,
+                           .name = entry.place.name.toByteArray(),
+                           .value = {.present = true, .live = entry.live, .bytes = {}},
+                           .soleUntil = entry.soleUntil};
             return m_disk.blobs.valueOf(entry).transform([&entry](Value value) {
                 return std::optional(Row{entry.place.area, entry.place.name.toByteArray(), std::move(value)});
             });

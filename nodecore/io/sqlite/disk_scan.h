@@ -32,6 +32,8 @@ public:
     // Begins after (area, after), or at the beginning of the area, and ends with the area `last`. prefix:
     // skips the objects whose keys do not begin with it. Call this once, before next().
     void begin(Area area, const QByteArray* after, Area last, const QByteArray& prefix);
+    // See PrefixScan. Call this before next().
+    void skipSoleValues(bool skips) { m_skipsSoleValues = skips; }
     // Returns nothing at the end.
     [[nodiscard]] Result<std::optional<Row>> next();
     // Ends the read transaction of the keyed table, for which checkpoints wait. The next call of next()
@@ -51,6 +53,7 @@ private:
     Area m_last = 0;
     QByteArray m_prefix;
     std::span<const Row> m_loadedRows; // they come before m_first and m_after
+    bool m_skipsSoleValues = false;
     bool m_isOnDisk = false;
     size_t m_stripe = 0;
     size_t m_endStripe = 0;

@@ -64,7 +64,8 @@ const LoadedRange* LoadedRanges::startOf(const DiskRange& scan) const
         const DiskRange& range = loaded.range;
         if (after.area <= range.last && after >= range.after.place() &&
             (loaded.isComplete || after < placeOfRow(loaded.rows.back())) &&
-            scan.prefix.startsWith(range.prefix) && (range.isCheck || !scan.isCheck))
+            scan.prefix.startsWith(range.prefix) && (range.isCheck || !scan.isCheck) &&
+            (scan.skipsSoleValues || !range.skipsSoleValues))
             return &loaded;
     }
     return nullptr;
@@ -83,6 +84,8 @@ std::optional<Value> LoadedRanges::find(segments::Place place) const
         if (place.area > range.last || place <= range.after.place() || !place.name.startsWith(range.prefix))
             continue;
         const auto row = std::ranges::lower_bound(loaded.rows, place, {}, placeOfRow);
+        if (row != loaded.rows.end() && row->soleUntil && placeOfRow(*row) == place)
+            continue;
         if (row != loaded.rows.end())
             return placeOfRow(*row) == place ? row->value : Value();
         if (loaded.isComplete)

@@ -18,8 +18,9 @@ namespace ringmaster {
 struct DiskRange {
     segments::Bound after;
     Area last = 0;
-    QByteArray prefix = {}; // only the names that begin with it
-    bool isCheck = false;   // of the disk itself, so no earlier copy may serve
+    QByteArray prefix = {};       // only the names that begin with it
+    bool isCheck = false;         // of the disk itself, so no earlier copy may serve
+    bool skipsSoleValues = false; // see PrefixScan
     // Instead: the rows of this range, in its order. Such a copy serves only an equal range.
     std::optional<SideRange> side = {};
 };

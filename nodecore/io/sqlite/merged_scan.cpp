@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/merged_scan.h"
 
+#include "nodecore/engine/version/sole_value.h"
+
 namespace ringmaster {
 
 namespace {
@@ -73,7 +75,8 @@ Result<std::optional<Row>> MergedScan::next(Absent absent)
 
 Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
 {
-    const auto& [from, last, prefix, maxRecords, maxBytes] = wanted;
+    const auto& [from, last, prefix, maxRecords, maxBytes, skipsSoleValues] = wanted;
+    m_disk.skipSoleValues(skipsSoleValues);
     ObjectPage page;
     qsizetype bytes = 0;
     const QByteArray* const after = from.after ? &from.after->bytes() : nullptr;
@@ -90,14 +93,21 @@ Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
             return page;
         }
         Row& found = **row;
+        if (skipsSoleValues && found.value.bytes.size() > segments::maxInlineBytes)
+            found.soleUntil = soleValueUntil(found.value.bytes);
+        if (found.soleUntil)
+            found.value.bytes.clear();
         bytes += found.name.size() + found.value.bytes.size();
         Result<Key> key = Key::fromBytes(std::move(found.name));
         if (!key)
             return failure(
                 ErrorCode::Damaged,
                 QStringLiteral("The database holds an impossible key in slot %1.").arg(found.area));
-        page.records.push_back({Slot{static_cast<quint16>(found.area)}, std::move(*key),
-                                std::move(found.value.bytes), found.value.live});
+        page.records.push_back({.slot = Slot{static_cast<quint16>(found.area)},
+                                .key = std::move(*key),
+                                .bytes = std::move(found.value.bytes),
+                                .live = found.value.live,
+                                .soleUntil = found.soleUntil});
     }
     return std::unexpected(begun.error());
 }

@@ -93,6 +93,7 @@ Result<void> SideReader::scan(const segments::Manifest& manifest, const RangeLoa
                    .cache = load.range.isCheck ? nullptr : &m_cache,
                    .isEmptySlot = isEmptySlot});
     const QByteArray after = start.name.toByteArray();
+    disk.skipSoleValues(load.range.skipsSoleValues);
     disk.begin(start.area, &after, load.range.last, load.range.prefix);
     constexpr qsizetype bytesPerTransaction = 32 * 1024;
     qsizetype pausedAt = 0;

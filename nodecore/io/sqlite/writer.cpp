@@ -332,6 +332,8 @@ void Writer::raiseSchema()
             .and_then([&log] { return log.checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile); });
     m_volume.holdAgain(bytesToHold(0), *m_workspace->freePages);
     m_takesPatches = isRaised.value_or(false);
+    if (m_takesPatches)
+        m_workspace->editor->finalizeFormat();
     if (!isRaised)
         pauseOrFail(isRaised.error());
 }

@@ -13,8 +13,5 @@ enum class Layout : quint8 {
 
 // The bytes are an encoded state; this reads only the first one.
 Layout layoutOf(QByteArrayView state);
-// True if a version of the encoded sibling set is a state with Layout::Counters. Verifies only the set's
-// head.
-bool hasCounterLayout(QByteArrayView encodedSet);
 
 } // namespace ringmaster::crdt

@@ -17,6 +17,7 @@ constexpr quint8 largeFlag = 4;
 constexpr quint8 packedFlag = 8;
 constexpr quint8 patchedEntryFlag = 16;
 constexpr quint8 borrowsFlag = 32;
+constexpr quint8 soleFlag = 64;
 
 } // namespace
 
@@ -31,12 +32,14 @@ Entry Entry::of(Place place, const Value& value)
 
 bool BlockBuilder::hasRoomFor(const Entry& entry) const
 {
-    constexpr qsizetype mostForNumbers = 30;
+    constexpr qsizetype mostForNumbers = 24;
+    constexpr qsizetype moreForLarge = 16;
     constexpr qsizetype mostUnused = 256;
-    static_assert(sealBytes + mostForNumbers + maxNameBytes + maxInlineBytes <= maxBytes,
+    static_assert(sealBytes + mostForNumbers + moreForLarge + maxNameBytes + maxInlineBytes <= maxBytes,
                   "Any entry must fit into an empty block.");
     const qsizetype used = sealBytes + m_directory.size() + m_values.size();
-    const qsizetype needed = mostForNumbers + entry.place.name.size() + entry.bytes.size();
+    const qsizetype needed = mostForNumbers + (entry.largeRow != 0 ? moreForLarge : 0) +
+                             entry.place.name.size() + entry.bytes.size();
     const bool fillsOnePage = used >= onePageBytes - mostUnused && used <= onePageBytes;
     return used + needed <= (fillsOnePage ? onePageBytes : maxBytes);
 }
@@ -46,7 +49,8 @@ void BlockBuilder::add(const Entry& entry)
     writePlace(m_directory, entry.place);
     m_directory.u8((entry.present ? presentFlag : 0) | (entry.live ? liveFlag : 0) |
                    (entry.largeRow != 0 ? largeFlag : 0) | (entry.isPacked ? packedFlag : 0) |
-                   (entry.isPatched() ? patchedEntryFlag : 0) | (entry.borrowsRow ? borrowsFlag : 0));
+                   (entry.isPatched() ? patchedEntryFlag : 0) | (entry.borrowsRow ? borrowsFlag : 0) |
+                   (entry.soleUntil ? soleFlag : 0));
     m_directory.varint(static_cast<quint64>(entry.size));
     if (entry.largeRow != 0)
         m_directory.varint(entry.largeRow);
@@ -54,6 +58,8 @@ void BlockBuilder::add(const Entry& entry)
         m_directory.varint(static_cast<quint64>(entry.rowSize));
     if (entry.isPatched() || (entry.isPacked && entry.largeRow == 0))
         m_directory.varint(static_cast<quint64>(entry.bytes.size()));
+    if (entry.soleUntil)
+        m_directory.u64(static_cast<quint64>(entry.soleUntil->msSinceEpoch));
     m_values.raw(entry.bytes);
 }
 
@@ -104,6 +110,9 @@ bool BlockReader::read(Entry& entry)
     quint64 inBlock = isPatched ? m_entries.varint() : 0;
     if (entry.largeRow == 0)
         inBlock = entry.isPacked ? m_entries.varint() : size;
+    entry.soleUntil.reset();
+    if ((flags & soleFlag) != 0)
+        entry.soleUntil = WallTime{static_cast<qint64>(m_entries.u64())};
     if (m_entries.failed() || std::max(size, rowSize) > quint64{maxBatchBytes} ||
         inBlock > static_cast<quint64>(m_values.size()))
         return false;

@@ -2,9 +2,10 @@
 // A block: some records in order, which are stored and read together.
 //
 //   block = length:u16, the same length:u16, directory (sealed), value...
-//   entry = area:var, name:bytes, flags:u8 (1 present, 2 live, 4 large, 8 packed, 16 patched, 32 borrows),
-//           size:var, row:var (if large), packed size:var (if packed and not large),
-//           size of the row's value:var and size of the patch:var (if patched)
+//   entry = area:var, name:bytes, flags:u8 (1 present, 2 live, 4 large, 8 packed, 16 patched, 32 borrows,
+//           64 sole), size:var, row:var (if large), packed size:var (if packed and not large),
+//           size of the row's value:var and size of the patch:var (if patched),
+//           end of the sole value:u64 (if sole)
 //
 // The seal covers only the directory of entries. Values have checksums of their own, so a damaged value costs
 // one key, which the engine repairs.
@@ -17,7 +18,7 @@ namespace ringmaster::segments {
 using RowId = quint64;
 
 // A larger value has a row of its own, so that merges do not copy it.
-inline constexpr qsizetype maxInlineBytes = 1000;
+inline constexpr qsizetype maxInlineBytes = 2000;
 
 // One version of a record. It refers to bytes that somebody else owns.
 struct Entry {
@@ -32,6 +33,8 @@ struct Entry {
     // An older version of the record owns the row. Each row has one owner, and is deleted when a merge drops
     // the owner and keeps no version that needs the row.
     bool borrowsRow = false;
+    // soleValueUntil() of a large object, so that a listing need not read it.
+    std::optional<WallTime> soleUntil = {};
 
     static Entry of(Place place, const Value& value);
     bool isPatched() const { return largeRow != 0 && !bytes.isEmpty(); }

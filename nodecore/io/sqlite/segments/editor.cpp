@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/segments/editor.h"
 
+#include "nodecore/engine/version/sole_value.h"
 #include "nodecore/io/sqlite/segments/lookup.h"
 #include "nodecore/io/sqlite/segments/packing.h"
 #include "nodecore/io/sqlite/tables/patch.h"
@@ -96,7 +97,7 @@ Result<bool> Editor::putAsPatch(const Change& change, size_t stripe)
         m_hasMetDamage = row.error().code == ErrorCode::Damaged;
         return std::unexpected(row.error());
     }
-    const QByteArray patch = patchOf(*row, change.next.bytes, maxInlineBytes);
+    const QByteArray patch = patchOf(*row, change.next.bytes, maxInlineBytes / 2);
     if (patch.isEmpty())
         return false;
     Entry entry = old->entry;
@@ -106,6 +107,7 @@ Result<bool> Editor::putAsPatch(const Change& change, size_t stripe)
     entry.bytes = patch;
     entry.rowSize = row->size();
     entry.borrowsRow = true;
+    entry.soleUntil = soleValueUntil(change.next.bytes);
     return add(entry, stripe).transform([] { return true; });
 }
 
@@ -132,6 +134,8 @@ Result<void> Editor::put(const Change& change)
     if (bytes.size() > maxInlineBytes) {
         entry.bytes = {};
         entry.largeRow = ++m_lastLargeId;
+        if (m_isFinalized && isSlot(change.area))
+            entry.soleUntil = soleValueUntil(change.next.bytes);
         if (Result<void> done = m_tables.largeValues.insert(entry.largeRow, bytes); !done)
             return done;
     }

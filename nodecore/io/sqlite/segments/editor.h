@@ -21,6 +21,9 @@ public:
     // edit() may be called twice.
     [[nodiscard]] Result<void> transact(const std::function<Result<void>()>& edit);
 
+    // Call this once the store has schemaWithPatches.
+    void finalizeFormat() { m_isFinalized = true; }
+
     // Includes the changes of the running transaction.
     const Manifest& manifest() const { return m_draft; }
     BlobTables& tables() { return m_tables; }
@@ -64,6 +67,7 @@ private:
     RowId m_lastBlockId = 0;
     RowId m_lastLargeId = 0;
     bool m_hasMetDamage = false; // in a look-up; put() then makes no more of them
+    bool m_isFinalized = false;
     Manifest m_draft;
     // Of the running transaction:
     std::map<size_t, Stripe*> m_edited; // those of m_draft that no reader knows yet

@@ -119,6 +119,7 @@ struct Row {
     Area area = 0;
     QByteArray name;
     Value value;
+    std::optional<WallTime> soleUntil = {}; // see ObjectRecord
 };
 
 // The effect of a change on the summary of its slot.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Patches by themselves, and in the journal and the segments of a store without a thread.
+#include "nodecore/engine/version/sibling_set.h"
 #include "nodecore/io/sqlite/tables/patch.h"
 #include "nodecore/io/sqlite/tables/schema.h"
 #include "tests/unit/io/sqlite/stepped_store.h"
@@ -7,6 +8,7 @@
 #include <QDir>
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <random>
 
@@ -82,7 +84,7 @@ WriteBatch randomEdits(std::mt19937& random, ValuesByKey& model)
             continue;
         }
         QByteArray& value = model[key];
-        const auto size = static_cast<qsizetype>(random() % 5000);
+        const auto size = static_cast<qsizetype>(random() % 8000);
         const QByteArray packable(size / 2, static_cast<char>(random()));
         value =
             choice == 1 || value.isEmpty() ? noise(size, random()) + packable : slightlyEdited(value, random);
@@ -94,7 +96,7 @@ WriteBatch randomEdits(std::mt19937& random, ValuesByKey& model)
 ValuesByKey valuesIn(Store& store)
 {
     ValuesByKey found;
-    for (const ObjectRecord& record : scanAll(store).value())
+    for (const auto records = scanAll(store); const ObjectRecord& record : records.value())
         found[record.key.bytes()] = record.bytes;
     return found;
 }
@@ -186,24 +188,24 @@ private Q_SLOTS:
         PatchingStore disk;
         const QByteArray value = noise(200'000);
         disk.fold(put(1, "k", value));
-        disk.fold(put(1, "k", value.first(2000)));
+        disk.fold(put(1, "k", value.first(3000)));
         disk.rest();
-        QCOMPARE(disk.sql(u"SELECT sum(length(bytes)) FROM large_values"_s).toInt(), 2000);
+        QCOMPARE(disk.sql(u"SELECT sum(length(bytes)) FROM large_values"_s).toInt(), 3000);
     }
 
     void theSameBytesAreWrittenWholeToMendTheDisk()
     {
         PatchingStore disk;
-        disk.fold(put(1, "k", noise(2000)));
+        disk.fold(put(1, "k", noise(3000)));
         disk.postponeFolds();
-        disk.commit(put(1, "k", noise(2000)));
-        QCOMPARE_GT(disk.journalBytes(), 2000);
+        disk.commit(put(1, "k", noise(3000)));
+        QCOMPARE_GT(disk.journalBytes(), 3000);
     }
 
     void aDamagedBaseIsNotShownAfterAKill()
     {
         PatchingStore disk;
-        const QByteArray value = noise(2000) + "the end";
+        const QByteArray value = noise(3000) + "the end";
         disk.fold(put(1, "k", value));
         disk.postponeFolds();
         disk.commit(put(1, "k", withNewHead(value, 1)));
@@ -218,7 +220,7 @@ private Q_SLOTS:
     {
         PatchingStore disk;
         disk.options().cacheBytes = 1 << 20;
-        const QByteArray value = noise(2000);
+        const QByteArray value = noise(3000);
         disk.fold(put(1, "k", value));
         disk.postponeFolds();
         disk.commit(put(1, "k", withNewHead(value, 1)));
@@ -226,6 +228,29 @@ private Q_SLOTS:
         QVERIFY(other->execute(u"DELETE FROM large_values"_s));
         disk.reopen();
         QCOMPARE(durable(disk.store(), 1, "k"), Bytes(withNewHead(value, 1)));
+    }
+
+    void aListingReadsNoLargeValue()
+    {
+        const Key key = keyOf("k");
+        SiblingSet set;
+        const Dot dot = set.write(key, {}, noise(20'000), ActorId{1}, WallTime{1000});
+        PatchingStore disk;
+        const auto listed = [&disk] {
+            const PrefixScan all{.from = {}, .last = lastSlot, .maxRecords = 9, .skipsSoleValues = true};
+            return disk.store().scanPrefix(all).value().records.at(0);
+        };
+        disk.fold(put(1, "k", set.encoded()));
+        QCOMPARE(listed().soleUntil.value().msSinceEpoch, std::numeric_limits<qint64>::max());
+        set.renew(dot, {.stamp = 1, .at = WallTime{5000}, .ttl = std::chrono::seconds(2)});
+        disk.fold(put(1, "k", set.encoded()));
+        QCOMPARE(scanAll(disk.store()).value().at(0).bytes, set.encoded());
+        disk.sql(u"DELETE FROM large_values"_s);
+        QCOMPARE(listed().soleUntil.value().msSinceEpoch, 7000);
+        set.write(key, {}, "a sibling", ActorId{2}, WallTime{1000});
+        disk.resume();
+        disk.fold(put(0, "k", set.encoded()));
+        QVERIFY(!listed().soleUntil && listed().bytes == set.encoded());
     }
 
     void itHoldsWhatAMapHoldsAndLeavesNothingBehind_data()
@@ -239,7 +264,7 @@ private Q_SLOTS:
         QFETCH(const int, seed);
         std::mt19937 random(seed);
         PatchingStore disk;
-        disk.options().foldBytes = 30'000;
+        disk.options().foldBytes = 50'000;
         disk.options().stepBytes = 4000;
         ValuesByKey model;
         for (int round = 0; round < 400; ++round) {

@@ -86,11 +86,11 @@ private:
             else
                 batch.putObject(slot, *Key::fromBytes(QByteArray::number(key)), bytes(), below(3) > 0);
         }
-        if (below(4) == 0) { // the store writes a patch of a row that it has, or of another patch
+        if (below(6) == 0) { // the store writes a patch of a row that it has, or of another patch
             QByteArray& value = m_edited.at(below(m_edited.size()));
             const QByteArray key = "edited " + QByteArray::number(&value - m_edited.data());
             if (value.isEmpty() || below(10) == 0)
-                std::generate_n(value.fill(0, 1100).begin(), 1100, std::minstd_rand(number));
+                std::generate_n(value.fill(0, 2100).begin(), 2100, std::minstd_rand(number));
             batch.putObject(Slot{3}, *Key::fromBytes(key), value.replace(0, 2, QByteArray::number(number)),
                             true);
         }
