@@ -87,7 +87,7 @@ bool Cell::removeItem(const QByteArray& name)
     if (!items || !items->remove(name))
         return false;
     isChanged = true;
-    if (items->size() == 0)
+    if (items->isEmpty())
         remove();
     return true;
 }

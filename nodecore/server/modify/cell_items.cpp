@@ -2,6 +2,7 @@
 #include "nodecore/server/modify/cell_items.h"
 
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/delta.h"
 
 #include <QtNumeric>
 
@@ -15,7 +16,7 @@ namespace {
 int searchesWorthMaking(const SiblingSet& set)
 {
     constexpr qsizetype largeBytes = 1024;
-    constexpr int searchesPerDecoding = 4;
+    constexpr int searchesPerDecoding = 6;
     const auto isLarge = [](const Sibling& version) { return version.value.size() >= largeBytes; };
     return std::ranges::any_of(set.allSiblings(), isLarge) ? searchesPerDecoding : 0;
 }
@@ -59,6 +60,17 @@ qsizetype CellItems::size() const
 {
     wholeState();
     return m_read->size + m_growth;
+}
+
+bool CellItems::isEmpty() const
+{
+    const std::optional<Sibling> sole = m_read->state ? std::nullopt : soleVersionOf(m_read->set);
+    if (sole && m_read->searchesLeft-- > 0 && m_read->set.hasValue() && crdt::labelIn(sole->metadata)) {
+        const auto touched = crdt::State::decodeFor(sole->value, {.type = m_type, .changes = changes()});
+        if (touched && touched->isPartial())
+            return false;
+    }
+    return size() == 0;
 }
 
 std::optional<QByteArray> CellItems::find(const QByteArray& name) const

@@ -30,6 +30,7 @@ public:
     // True if the items continue no stored value.
     bool isNew() const;
     qsizetype size() const;
+    bool isEmpty() const; // mostly without decoding the items
     std::optional<QByteArray> find(const QByteArray& name) const;
     // Ascending by name.
     std::vector<Item> all() const;

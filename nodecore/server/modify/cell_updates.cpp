@@ -220,8 +220,10 @@ void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
 {
     round->read = siblings;
     round->results.clear();
-    const auto slow = hasLargeState(siblings) ? round->updates.begin()
-                                              : std::ranges::find_if(round->updates, &CellUpdate::isLong);
+    const bool isBrief = round->updates.size() == 1 && round->updates.front().isBrief;
+    const auto slow = !isBrief && hasLargeState(siblings)
+                          ? round->updates.begin()
+                          : std::ranges::find_if(round->updates, &CellUpdate::isLong);
     if (slow == round->updates.end()) {
         apply(*round);
         return write(round);

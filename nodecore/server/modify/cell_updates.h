@@ -34,6 +34,7 @@ struct CellUpdate {
     bool isCondition = false;  // the function is short, and will most likely need a majority
     quint64 connection = 0;
     bool isLong = false;                 // must not hold the engine's thread
+    bool isBrief = false;                // looks at few items, so it is quick even in a large set or map
     std::function<void(Cell&)> function; // only its last run counts
     // The response is empty if the cell has not changed.
     std::function<void(const RequestResult<PutResponse>&)> done;

@@ -32,6 +32,13 @@ RespCommandSpec RespCommandSpec::asCondition() const
     return spec;
 }
 
+RespCommandSpec RespCommandSpec::brief() const
+{
+    RespCommandSpec spec = *this;
+    spec.isBrief = true;
+    return spec;
+}
+
 RespCommandSpec RespCommandSpec::despiteSiblings() const
 {
     RespCommandSpec spec = *this;

@@ -117,6 +117,7 @@ struct RespCommandSpec {
     CellFunction apply = nullptr; // what it does in a transaction or a script; null: it is refused there
     bool ignoresSiblings = false;
     bool isCondition = false;    // see CellUpdate
+    bool isBrief = false;        // see CellUpdate
     bool isScript = false;       // its third word counts the keys that follow
     bool runsAlone = false;      // between the commands of its connection
     bool coversDatabase = false; // it names no key, and reads or changes all of them
@@ -127,6 +128,7 @@ struct RespCommandSpec {
     RespCommandSpec withManyKeys(void (*handler)(RespCall), int step = 1) const;
     RespCommandSpec despiteSiblings() const;
     RespCommandSpec asCondition() const;
+    RespCommandSpec brief() const;
     RespCommandSpec alone() const;
     RespCommandSpec onDatabase() const; // also alone
 

@@ -15,6 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr size_t mostStepsInline = 16;
+constexpr size_t mostWordsOfBrief = 4;
 constexpr std::chrono::seconds mostTransactionTime{1};
 
 // Fails if a transaction exceeds a limit.
@@ -77,6 +78,8 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
                       .isCondition = steps.size() == 1 && steps.front().spec->isCondition,
                       .connection = call.session.id,
                       .isLong = steps.size() > mostStepsInline,
+                      .isBrief = steps.size() == 1 && steps.front().spec->isBrief &&
+                                 steps.front().words.size() <= mostWordsOfBrief,
                       .function = {},
                       .done = {}};
     for (const QByteArray& name : watch ? QSet{watch->key} : keysOf(steps)) {

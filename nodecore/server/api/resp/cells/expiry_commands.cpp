@@ -87,13 +87,13 @@ void applyTime(RespCell& cell, const RespWords&, RespWriter& to)
 std::vector<RespCommandSpec> respExpiryCommands()
 {
     return {
-        cellWriter("expire", -3, applyExpire<inSeconds, Since::Now>),
-        cellWriter("pexpire", -3, applyExpire<inMs, Since::Now>),
+        cellWriter("expire", -3, applyExpire<inSeconds, Since::Now>).brief(),
+        cellWriter("pexpire", -3, applyExpire<inMs, Since::Now>).brief(),
         cellWriter("expireat", -3, applyExpire<inSeconds, Since::Epoch>),
         cellWriter("pexpireat", -3, applyExpire<inMs, Since::Epoch>),
         cellWriter("persist", 2, applyPersist),
-        cellReader("ttl", 2, applyTtl<inSeconds, Since::Now>),
-        cellReader("pttl", 2, applyTtl<inMs, Since::Now>),
+        cellReader("ttl", 2, applyTtl<inSeconds, Since::Now>).brief(),
+        cellReader("pttl", 2, applyTtl<inMs, Since::Now>).brief(),
         cellReader("expiretime", 2, applyTtl<inSeconds, Since::Epoch>),
         cellReader("pexpiretime", 2, applyTtl<inMs, Since::Epoch>),
         keylessFunction("time", 1, applyTime),
