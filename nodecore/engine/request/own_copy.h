@@ -7,7 +7,7 @@
 #pragma once
 
 #include "nodecore/engine/storage/replica.h"
-#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/quick_hash.h"
 #include "nodecore/engine/wire/message.h"
 
 #include <optional>
@@ -21,7 +21,7 @@ public:
     {
         if (durable && !durable->isEmpty() && durable->size() >= replica.minter().leastDeltaSaving()) {
             m_set = replica.arriving(key, *durable);
-            m_digest = checksumOf(m_set);
+            m_digest = readDigestOf(m_set);
         }
     }
 

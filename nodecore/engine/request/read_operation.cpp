@@ -220,8 +220,9 @@ Result<ReadOperation::Reply> ReadOperation::decoded(NodeId from, const QByteArra
 {
     if (set.isEmpty())
         return Reply{from, {}, {}};
-    const auto same = std::find_if(m_replies.begin(), m_replies.end(),
-                                   [&set](const Reply& earlier) { return earlier.set == set; });
+    const auto same = std::find_if(m_replies.begin(), m_replies.end(), [&set](const Reply& earlier) {
+        return isSame(earlier.set, set) || earlier.set == set;
+    });
     if (same != m_replies.end())
         return Reply{from, same->set, same->decoded};
     Result<SiblingSet> decoded = SiblingSet::decode(m_request.key, set);

@@ -6,6 +6,7 @@
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/clock_digest.h"
 #include "nodecore/engine/version/delta.h"
+#include "nodecore/engine/version/quick_hash.h"
 
 namespace ringmaster {
 
@@ -99,9 +100,9 @@ void ReplicaService::answer(NodeId from, const wire::ReadRequest& request, bool 
     wire::ReadReply copy{wire::replyTo(request), std::nullopt, std::move(*held)};
     if (SiblingSet::hasExpiry(copy.set))
         copy.clock = m_ports.clock.wallNow();
-    copy.hasDigest = request.digest && *request.digest == checksumOf(copy.set);
+    copy.hasDigest = request.digest && *request.digest == readDigestOf(copy.set);
     if (request.digest && !copy.hasDigest && !hasWaited &&
-        *request.digest == checksumOf(m_ports.replica.arriving(request.key, {})))
+        *request.digest == readDigestOf(m_ports.replica.arriving(request.key, {})))
         return m_ports.replica.afterCommits(
             [this, from, request](const Result<void>&) { answer(from, request, true); });
     if (m_ports.transport.send(from, wire::encode(copy)) != SendResult::Overloaded)

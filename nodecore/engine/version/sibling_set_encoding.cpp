@@ -375,6 +375,12 @@ bool hasQuickHash(QByteArrayView encodedSet)
     });
 }
 
+quint64 readDigestOf(QByteArrayView encodedSet)
+{
+    const std::optional<Parts> parts = hasQuickHash(encodedSet) ? partsOf(encodedSet) : std::nullopt;
+    return checksumOf(parts ? parts->head : encodedSet);
+}
+
 Result<SiblingSet> SiblingSet::decodeForRepair(const Key& key, QByteArrayView bytes)
 {
     std::optional<SiblingSet> set =

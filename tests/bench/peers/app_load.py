@@ -34,7 +34,7 @@ def run(server: Any, name: str, *, count: int, connections: int, seconds: int, f
     try:
         done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=seconds + GRACE_S)
     except subprocess.TimeoutExpired:
-        raise servers.ServerFailed(f"the load {name} has not ended within {seconds + GRACE_S} s") from None
+        raise servers.ServerFailed(f"the load {name} on {type(server).__name__} has not ended within {seconds + GRACE_S} s") from None
     if done.returncode != 0:
         raise servers.ServerFailed(done.stderr)
     return done.stdout
