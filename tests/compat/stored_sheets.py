@@ -44,8 +44,8 @@ def write_layer(node: Node, layer: bytes, keys: list[bytes]) -> None:
 
 def load_until_sheets_are_used(node: Node) -> None:
     """A store creates its sheet file after 1 MiB of writes in ten seconds."""
-    for _ in range(5):
-        replace(node, b"load", b"." * 250_000)
+    for filler in b"12345":  # The store would write the same value again as a small patch.
+        replace(node, b"load", bytes([filler]) * 250_000)
 
     def is_written_to_a_sheet() -> bool:
         replace(node, b"load", b"end of the load")

@@ -116,7 +116,7 @@ class BadDisk(Usage):
 
         def is_next_write_on_a_sheet():
             mark = os.urandom(8).hex()
-            self.replace(node, {"load": mark + "x" * (0 if sheets.exists() else 100_000)})
+            self.replace(node, {"load": mark * (1 if sheets.exists() else 6000)})
             return sheets.exists() and mark.encode() in sheets.read_bytes()
 
         wait_for("the journal is on sheets", is_next_write_on_a_sheet)

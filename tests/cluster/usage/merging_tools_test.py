@@ -45,7 +45,7 @@ class Copies(Kinds):
         self.box.ctl("delete", "a/counter")
         update(node, "a/counter", FIRST)
         self.box.ctl("backup", "later")
-        for folder, number in ("saved", 1), ("later", 2):
+        for folder, number in ("saved", 1), ("later", 4):
             self.assertIn(f'"format":{number}', (self.box.folder / folder / "000001.manifest").read_text())
         self.assertEqual([self.restore(), self.restore("--replace"), held(node, ["a/counter"])], [0, 1, {"a/counter": [PLAIN]}])
 
