@@ -694,8 +694,12 @@ void Coordinator::decide(PendingWrite&& write, const WriteStep& propose)
             {copy, time, spread},
             MintedWrite{.dot = chosen->dot, .set = chosen->siblings, .encoded = {}, .written = written});
     };
-    m_missed.suspectOwnCopies(m_timers.lastStall(m_ports.clock.now()));
-    if (!mustAskEveryone(m_ports, m_missed, request))
+    const MonoTime now = m_ports.clock.now();
+    m_missed.suspectOwnCopies(m_timers.lastStall(now));
+    // A write that fallbacks have taken may be on no voter, and its holders answer behind their hints.
+    const bool mayBeInHints = m_missed.hasJustMissed(now) &&
+                              m_ports.peers.ring().nodes().size() > primariesOf(m_ports, request.key).size();
+    if (!mayBeInHints && !mustAskEveryone(m_ports, m_missed, request))
         return propose(std::move(write));
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
     const auto asked = [this, waiting, propose](const RequestResult<PriorRead>& read) {
@@ -703,8 +707,10 @@ void Coordinator::decide(PendingWrite&& write, const WriteStep& propose)
             waiting->request.priorRead = m_priorReads.add(waiting->request.key, read->found.siblings);
         propose(std::move(*waiting));
     };
-    const MonoTime now = m_ports.clock.now();
-    askEveryone({.key = waiting->request.key, .ofWrite = waiting->request.options, .done = asked},
+    askEveryone({.key = waiting->request.key,
+                 .ofWrite = waiting->request.options,
+                 .awaitsAll = mayBeInHints,
+                 .done = asked},
                 now + (waiting->time.deadline - now) / 4);
 }
 

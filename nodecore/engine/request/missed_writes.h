@@ -36,6 +36,8 @@ public:
     void passedOver(NodeId primary, MonoTime now);
 
     bool mayHaveMissedHere(NodeId self, const std::vector<NodeId>& primaries) const;
+    // True while hints for this node may still be on their way.
+    bool hasJustMissed(MonoTime now) const { return now < m_suspectedAt + distrustFor; }
     bool mayHaveMissedAt(NodeId primary, MonoTime now) const;
 
 private:

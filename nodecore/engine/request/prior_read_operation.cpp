@@ -135,7 +135,7 @@ void PriorReadOperation::linkLost(NodeId node)
 
 void PriorReadOperation::hedge()
 {
-    m_isHedged = true;
+    m_isHedged = !m_request.awaitsAll;
     conclude();
 }
 

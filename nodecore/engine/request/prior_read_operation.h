@@ -28,6 +28,7 @@ public:
         Key key;
         RequestOptions ofWrite;
         bool isRequired = false; // see CatchUp
+        bool awaitsAll = false;  // no hedge: a slow node that is reachable is awaited until the deadline
         // Gets an error if the write must not go on. After DeadlinePassed another attempt may help.
         std::function<void(RequestResult<PriorRead>)> done;
     };

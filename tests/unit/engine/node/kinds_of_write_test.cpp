@@ -299,6 +299,35 @@ private Q_SLOTS:
         QCOMPARE(site.last(), QByteArrayList());
     }
 
+    // Large hints fill the links on which the holders of the value would answer.
+    void aConditionAwaitsSlowHoldersAfterPrimariesHaveReturned()
+    {
+        Site site(5);
+        for (const size_t primary : {0U, 1U})
+            site.cluster.crash(site.walk[primary]);
+        site.cluster.runFor(10s);
+        QVERIFY(site.put(2, set("acknowledged")));
+        site.cluster.network().tamper([](int, int, QByteArray& bytes) {
+            if (std::holds_alternative<wire::HandoffRequest>(wire::decode(bytes).value()))
+                bytes = wire::encode(wire::HintsReturned{});
+        });
+        for (const size_t primary : {0U, 1U})
+            site.cluster.start(site.walk[primary]);
+        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 5) &&
+                runUntilReaches(site.cluster, site.walk[1], 5));
+        for (const size_t primary : {0U, 1U}) {
+            QVERIFY(site.cluster.node(site.walk[primary]).ownCopies().ownCopy(keyOf("k")).value().isEmpty());
+            for (const size_t holder : {2U, 3U, 4U})
+                site.cluster.network().clog(site.address(holder), site.address(primary));
+        }
+        const Answer answer = site.begin(0, setIfAbsent("later"));
+        site.cluster.runFor(300ms);
+        site.cluster.network().tamper({});
+        site.heal();
+        QVERIFY(isUnmet(answer->value()));
+        QCOMPARE(site.last(), QByteArrayList{"acknowledged"});
+    }
+
     void onlyOverwritesGoOnWithoutAMajority()
     {
         Site site(5);
