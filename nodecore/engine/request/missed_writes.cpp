@@ -23,6 +23,7 @@ void MissedWrites::becameUnreachable(NodeId peer)
 
 void MissedWrites::becameReachable(NodeId peer, MonoTime now)
 {
+    m_linkedAt = now;
     if (m_unreachable.erase(peer) > 0)
         passedOver(peer, now);
 }
@@ -40,6 +41,11 @@ bool MissedWrites::mayHaveMissedHere(NodeId self, const std::vector<NodeId>& pri
         const auto found = m_comparedAt.find(peer);
         return found == m_comparedAt.end() || found->second < m_suspectedAt;
     });
+}
+
+bool MissedWrites::hasJustMissed(MonoTime now) const
+{
+    return now < std::max(m_suspectedAt, m_linkedAt) + distrustFor;
 }
 
 bool MissedWrites::mayHaveMissedAt(NodeId primary, MonoTime now) const

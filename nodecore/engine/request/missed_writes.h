@@ -37,11 +37,12 @@ public:
 
     bool mayHaveMissedHere(NodeId self, const std::vector<NodeId>& primaries) const;
     // True while hints for this node may still be on their way.
-    bool hasJustMissed(MonoTime now) const { return now < m_suspectedAt + distrustFor; }
+    bool hasJustMissed(MonoTime now) const;
     bool mayHaveMissedAt(NodeId primary, MonoTime now) const;
 
 private:
     MonoTime m_suspectedAt;
+    MonoTime m_linkedAt;                     // when the last peer became reachable
     std::map<NodeId, MonoTime> m_comparedAt; // only peers that have been reachable since
     std::set<NodeId> m_unreachable;
     std::map<NodeId, MonoTime> m_distrustedUntil;
