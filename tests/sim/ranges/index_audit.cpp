@@ -2,6 +2,7 @@
 #include "tests/sim/ranges/index_audit.h"
 
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/engine/version/edit.h"
 #include "tests/sim/convergence.h"
 #include "tests/sim/simulation.h"
 
@@ -85,7 +86,7 @@ RequestResult<LiveKeys> readLiveKeys(VirtualCluster& cluster, int node, const st
         const RequestResult<GetResponse> read = cluster.get(node, key);
         if (!read)
             return std::unexpected(read.error());
-        if (read->siblings.hasValue())
+        if (isPresent(read->siblings))
             live.emplace(key, valuesOf(read->siblings));
     }
     return live;
