@@ -92,8 +92,8 @@ private:
         Pipeline pipeline = std::move(m_prepared);
         const int requests = static_cast<int>(pipeline.expected.size());
         if (m_options.server == Server::Redis) {
-            pipeline.commands +=
-                "WAIT 1 0\r\n"; // Without a timeout, any number means that a replica has the write.
+            // Kvrocks can miss an acknowledgement for good. Such a round trip counts after a second.
+            pipeline.commands += "WAIT 1 1000\r\n";
             pipeline.expected.append(":");
         }
         link.send(pipeline.commands, [this, &link, &tally, requests, expected = pipeline.expected,

@@ -14,7 +14,8 @@ import servers
 from synced_redis import SyncedRedis
 
 FILLED_AT_ONCE = 200_000
-GRACE_S = 120  # how long app_load may take beyond its seconds
+FILL_S = 120
+GRACE_S = 15  # how long app_load may take beyond its seconds
 
 
 def address_of(server: Any, name: str) -> list[str]:
@@ -31,10 +32,11 @@ def address_of(server: Any, name: str) -> list[str]:
 def run(server: Any, name: str, *, count: int, connections: int, seconds: int, file: Path | None) -> str:
     program = servers.program(servers.PLAIN / "app_load", "install libnghttp2-dev, and build it with ninja app_load")
     command = [program, name, *address_of(server, name), str(count), str(connections), str(seconds), str(file or "")]
+    limit = seconds + GRACE_S if seconds else FILL_S
     try:
-        done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=seconds + GRACE_S)
+        done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=limit)
     except subprocess.TimeoutExpired:
-        raise servers.ServerFailed(f"the load {name} on {type(server).__name__} has not ended within {seconds + GRACE_S} s") from None
+        raise servers.ServerFailed(f"the load {name} on {type(server).__name__} has not ended within {limit} s") from None
     if done.returncode != 0:
         raise servers.ServerFailed(done.stderr)
     return done.stdout

@@ -11,7 +11,7 @@ with WAIT 1. So an answered write is on two disks, as on the nodes. All other op
 - It syncs the writes of one connection one by one, also in a pipeline. That favours the nodes, above all in the profiles.
 - WAIT also waits for the earlier writes of other connections. That favours the nodes.
 - A WAIT can miss its acknowledgement, and then lasts until the next write or for seconds. So a further client writes every
-  20 ms during a load. These writes and the remaining waits favour the nodes.
+  20 ms during a load, and a WAIT ends after a second. These writes and the remaining waits favour the nodes.
 """
 
 import contextlib
