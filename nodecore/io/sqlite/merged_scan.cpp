@@ -46,7 +46,18 @@ Result<void> MergedScan::readRow()
     if (!row)
         return std::unexpected(row.error());
     m_row = std::move(*row);
+    m_bytesFromDisk += m_row ? m_row->value.bytes.size() : 0;
     return {};
+}
+
+Row MergedScan::rowOf(const Memtable::Entry& entry) const
+{
+    Row row{.area = entry.area(), .name = entry.name().toByteArray(), .value = valueOf(entry)};
+    if (m_skipsSoleValues && row.value.bytes.size() > segments::maxInlineBytes)
+        row.soleUntil = soleValueUntil(row.value.bytes);
+    if (row.soleUntil)
+        row.value.bytes.clear();
+    return row;
 }
 
 Result<std::optional<Row>> MergedScan::next(Absent absent)
@@ -64,7 +75,7 @@ Result<std::optional<Row>> MergedScan::next(Absent absent)
         if (order >= 0) {
             const Memtable::Entry& entry = *m_entry;
             if (!isCached && (valueOf(entry).present || absent == Absent::Returned))
-                found = Row{entry.area(), entry.name().toByteArray(), valueOf(entry)};
+                found = rowOf(entry);
             findEntry(entry.area(), entry.name());
         }
         if (found)
@@ -76,6 +87,7 @@ Result<std::optional<Row>> MergedScan::next(Absent absent)
 Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
 {
     const auto& [from, last, prefix, maxRecords, maxBytes, skipsSoleValues] = wanted;
+    m_skipsSoleValues = skipsSoleValues;
     m_disk.skipSoleValues(skipsSoleValues);
     ObjectPage page;
     qsizetype bytes = 0;
@@ -87,16 +99,13 @@ Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
             return std::unexpected(row.error());
         if (!*row)
             return page;
-        const bool full = static_cast<int>(page.records.size()) >= maxRecords || bytes >= maxBytes;
+        const bool full = static_cast<int>(page.records.size()) >= maxRecords || bytes >= maxBytes ||
+                          (skipsSoleValues && m_bytesFromDisk >= maxBytes);
         if (!page.records.empty() && full) {
             page.next = ObjectCursor{page.records.back().slot, page.records.back().key};
             return page;
         }
         Row& found = **row;
-        if (skipsSoleValues && found.value.bytes.size() > segments::maxInlineBytes)
-            found.soleUntil = soleValueUntil(found.value.bytes);
-        if (found.soleUntil)
-            found.value.bytes.clear();
         bytes += found.name.size() + found.value.bytes.size();
         Result<Key> key = Key::fromBytes(std::move(found.name));
         if (!key)

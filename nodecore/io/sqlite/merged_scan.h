@@ -45,6 +45,7 @@ private:
     enum class Absent : quint8 { Skipped, Returned };
     [[nodiscard]] Result<std::optional<Row>> next(Absent absent = Absent::Skipped);
     Result<void> readRow();
+    Row rowOf(const Memtable::Entry& entry) const;
     void findEntry(Area area, std::optional<QByteArrayView> after);
     const Value& valueOf(const Memtable::Entry& entry) const
     {
@@ -56,6 +57,8 @@ private:
     const Version m_version;
     Area m_last = 0;
     QByteArray m_prefix;
+    bool m_skipsSoleValues = false;
+    qsizetype m_bytesFromDisk = 0;            // also of the rows that entries in memory hide
     std::optional<Row> m_row;                 // next record on the disk
     const Memtable::Entry* m_entry = nullptr; // next entry in memory
 };

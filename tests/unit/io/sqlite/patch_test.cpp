@@ -253,6 +253,29 @@ private Q_SLOTS:
         QVERIFY(!listed().soleUntil && listed().bytes == set.encoded());
     }
 
+    void aListingOfAnEarlierSchemaEndsAtItsByteLimit_data()
+    {
+        QTest::addColumn<int>("cacheBytes");
+        QTest::newRow("on the disk") << 0;
+        QTest::newRow("also in the cache") << (1 << 20);
+    }
+    void aListingOfAnEarlierSchemaEndsAtItsByteLimit()
+    {
+        QFETCH(const int, cacheBytes);
+        SteppedStore disk;
+        disk.options().cacheBytes = cacheBytes;
+        for (int number = 0; number < 20; ++number) {
+            const QByteArray name = QByteArray::number(number);
+            SiblingSet set;
+            set.write(keyOf(name), {}, noise(20'000), ActorId{1}, WallTime{1000});
+            disk.fold(put(1, name, set.encoded()));
+        }
+        const PrefixScan all{
+            .from = {}, .last = lastSlot, .maxRecords = 99, .maxBytes = 100'000, .skipsSoleValues = true};
+        const ObjectPage page = disk.store().scanPrefix(all).value();
+        QVERIFY(page.next && page.records.size() <= 5);
+    }
+
     void itHoldsWhatAMapHoldsAndLeavesNothingBehind_data()
     {
         QTest::addColumn<int>("seed");
