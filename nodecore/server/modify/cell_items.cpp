@@ -16,7 +16,7 @@ namespace {
 int searchesWorthMaking(const SiblingSet& set)
 {
     constexpr qsizetype largeBytes = 1024;
-    constexpr int searchesPerDecoding = 6;
+    constexpr int searchesPerDecoding = 8;
     const auto isLarge = [](const Sibling& version) { return version.value.size() >= largeBytes; };
     return std::ranges::any_of(set.allSiblings(), isLarge) ? searchesPerDecoding : 0;
 }

@@ -220,7 +220,8 @@ void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
 {
     round->read = siblings;
     round->results.clear();
-    const bool isBrief = round->updates.size() == 1 && round->updates.front().isBrief;
+    const bool isBrief =
+        round->updates.size() == 1 && round->updates.front().isBrief && siblings.versionCount() == 1;
     const auto slow = !isBrief && hasLargeState(siblings)
                           ? round->updates.begin()
                           : std::ranges::find_if(round->updates, &CellUpdate::isLong);
