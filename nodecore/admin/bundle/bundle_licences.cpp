@@ -96,8 +96,7 @@ QList<BundleFile> licencesOfBundle(const QString& listName, const QList<BundleFi
             add(plain + u".txt"_s, u"/usr/share/doc/%1/copyright"_s.arg(plain));
     }
     lines.removeDuplicates();
-    for (const QString& compiledIn :
-         {u"libabsl-dev"_s, u"libxxhash0"_s, u"libstdc++6"_s, u"libdtl-dev"_s, u"libboost-dev"_s})
+    for (const QString& compiledIn : {u"libabsl-dev"_s, u"libstdc++6"_s, u"libdtl-dev"_s, u"libboost-dev"_s})
         add(compiledIn + u".txt"_s, u"/usr/share/doc/%1/copyright"_s.arg(compiledIn));
     // The copyright files refer to these.
     const QString common = u"/usr/share/common-licenses/"_s;
@@ -108,7 +107,7 @@ QList<BundleFile> licencesOfBundle(const QString& listName, const QList<BundleFi
     const QString list =
         u"Ringmaster's programs are under the GNU General Public License, version 3 or later. They contain "
         u"code of\n"
-        "Abseil (Apache-2.0), xxHash (BSD-2-clause), dtl (BSD-3-clause), Boost (BSL-1.0) and\n"
+        "Abseil (Apache-2.0), dtl (BSD-3-clause), Boost (BSL-1.0) and\n"
         "libstdc++ (GPL-3.0 with the GCC Runtime Library Exception).\n"
         "The files below are copies from the system that made the bundle. Only the loader in libexec/ is "
         "changed:\n"
