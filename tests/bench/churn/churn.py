@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whether tombstones, disk and memory reach a level while keys come and go.
 
-Three local nodes get new keys with values of 100 bytes. Half of the keys expire, and the client deletes the others.
+Three local nodes get new keys with values of 100 bytes. Half of the keys are renewed once and expire. The client deletes the
+others.
 Each line shows the largest figure of any node. Exit code 1 if the rate is missed, or if a figure's peak in the last
 quarter of the run is more than a tenth above its peak before. Unknown options go to the nodes.
 """
 
 import argparse
 import itertools
+import socket
 import sys
 import time
 from collections import deque
@@ -26,8 +28,16 @@ LEVELLED = ("tombstones", "disk_MB", "memory_MB")
 Sample = dict[str, float]
 
 
+def renew(node: Node, keys: list[object], ttl: int) -> int:
+    """Returns the number of keys that were renewed."""
+    host, port = str(node.options[node.options.index("--redis") + 1]).split(":")
+    with socket.create_connection((host, int(port)), timeout=60) as link, link.makefile("rb") as replies:
+        link.sendall("".join(f"EXPIRE {key} {ttl}\r\n" for key in keys).encode())
+        return sum(replies.readline() == b":1\r\n" for _ in keys)
+
+
 def run_round(node: Node, number: int, ttl: int) -> int:
-    """Returns the number of keys that were deleted or will expire."""
+    """Returns the number of keys that were deleted or renewed."""
     puts: list[dict[str, object]] = [{"op": "put", "key": f"churn/{number}/{at}", "value": VALUE}
                                      for at in range(KEYS_PER_ROUND)]
     half = KEYS_PER_ROUND // 2
@@ -36,7 +46,7 @@ def run_round(node: Node, number: int, ttl: int) -> int:
     deletes = [{"op": "delete", "key": put["key"], "context": result["context"]}
                for put, result in zip(puts[:half], written) if result["status"] == 200]
     deleted = node.api(path, "POST", {"entries": deletes})["results"] if deletes else []
-    return sum(result["status"] == 200 for result in written[half:] + deleted)
+    return sum(result["status"] == 200 for result in deleted) + renew(node, [put["key"] for put in puts[half:]], ttl)
 
 
 def figures_of(node: Node) -> Sample:
@@ -97,7 +107,7 @@ def main() -> int:
     parser.add_argument("--sample-seconds", type=float, default=30)
     options, node_options = parser.parse_known_args()
     with Sandbox(options.bin) as box:
-        nodes = [Node(box, name, node_options) for name in ("n1", "n2", "n3")]
+        nodes = [Node(box, name, [*node_options, "--redis", box.free_address()]) for name in ("n1", "n2", "n3")]
         nodes[0].options.append("--first-start")
         found(nodes)
         samples = churn(nodes, options)
