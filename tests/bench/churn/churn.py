@@ -46,7 +46,8 @@ def run_round(node: Node, number: int, ttl: int) -> int:
     deletes = [{"op": "delete", "key": put["key"], "context": result["context"]}
                for put, result in zip(puts[:half], written) if result["status"] == 200]
     deleted = node.api(path, "POST", {"entries": deletes})["results"] if deletes else []
-    return sum(result["status"] == 200 for result in deleted) + renew(node, [put["key"] for put in puts[half:]], ttl)
+    renewed = renew(node, [put["key"] for put in puts[half:]], ttl)
+    return renewed + [result["status"] for result in deleted].count(200)
 
 
 def figures_of(node: Node) -> Sample:
