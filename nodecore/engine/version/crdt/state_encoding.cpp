@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // state = format:u8, three vectors of its Folding (not in format 1), uniform:u8 (only in format 3), vector,
-//         [entry]
+//         number of entries:var, entry... (in format 3: page...)
+// page = size:u32, entry...; it ends after each name for which endsPage() is true
 // vector = [actor:u64, counter:var]
 // entry = (16 × the actor's index + 4 × type + kind):var, dot:var, name:bytes, payload:bytes (not in a set)
 // dot = its counter in format 3; otherwise the actor's counter − the dot's
 // uniform = 1 if all entries have one type and none is a subtotal, otherwise 0
+#include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/crdt/state.h"
 #include "nodecore/engine/version/sibling_set.h"
 
@@ -57,37 +59,22 @@ bool isBefore(const Entry& one, const Entry& next)
     return (one.type == next.type && one.name < next.name) || one.identity() < next.identity();
 }
 
-ItemName placeOfFirst(std::string_view entries)
+// A search leaps from page to page. Only the names decide where pages end, so an update changes no others.
+bool endsPage(std::string_view name)
 {
-    ByteReader from(entries);
+    constexpr quint64 namesInPage = 64;
+    return checksumOf(name) % namesInPage == 0;
+}
+
+constexpr size_t pageHeadBytes = 4;
+
+ItemName placeOfFirstIn(std::string_view page)
+{
+    ByteReader from(page);
+    std::ignore = from.u32();
     const auto type = static_cast<Type>(from.varint() / 4 % 4);
     std::ignore = from.varint();
     return {type, viewOf(from.view(from.remaining()))};
-}
-
-// Checks only the bounds, and so takes a third of the time that a ByteReader would. Returns no bytes if there
-// are no further entries.
-std::string_view withoutFirst(quint64 count, std::string_view entries)
-{
-    size_t at = 0;
-    const auto nextNumber = [&at, entries] {
-        quint32 number = 0;
-        for (quint32 shift = 0; at < entries.size(); shift += 7) {
-            const auto byte = static_cast<quint8>(entries[at++]);
-            number |= (byte & 0x7FU) << (shift % 32);
-            if (byte < 0x80)
-                break;
-        }
-        return number;
-    };
-    for (; count > 0; --count) {
-        const auto type = static_cast<Type>(nextNumber() / 4 % 4);
-        nextNumber();
-        at += nextNumber();
-        if (type != Type::Set)
-            at += nextNumber();
-    }
-    return entries.substr(std::min(at, entries.size()));
 }
 
 void writeEntry(ByteWriter& to, const Entry& entry, quint64 actorIndex, quint64 dot)
@@ -118,78 +105,99 @@ public:
         state.m_folding = readFolding(m_from);
         m_isUniform = state.m_layout == Layout::Counters && m_from.u8() == 1;
         state.m_seen = readSeen(m_from);
-        m_left = m_from.count(3, m_bytes.size());
+        m_count = m_from.count(3, m_bytes.size());
+        m_pageEnd = state.m_layout == Layout::Counters ? m_from.remaining() : 0;
         if (!state.m_seen.descends(state.m_folding.sealed))
             m_from.fail();
     }
 
     bool hasFailed() const { return m_from.failed(); }
-    quint64 entriesLeft() const { return m_left; }
+    quint64 entryCount() const { return m_count; }
     std::string_view rest() const { return m_bytes.substr(m_bytes.size() - size_t(m_from.remaining())); }
     bool hasOnly(Type type) const
     {
-        return m_isUniform && m_left > 0 && std::get<Type>(placeOfFirst(rest())) == type;
+        return m_isUniform && hasMore() && std::get<Type>(placeOfFirstIn(rest())) == type;
     }
 
-    // Comparing a name costs as much as passing an entry, so most entries are passed blindly.
-    void passUpTo(ItemName item)
+    // Goes to the last page that does not begin after the item. REQUIRES: no entry was read.
+    void passPagesBefore(ItemName item)
     {
-        if (hasFailed())
-            return;
-        std::string_view entries = rest();
-        for (const quint64 stride : {64, 1}) {
-            for (; m_left >= stride; m_left -= stride) {
-                const std::string_view last = withoutFirst(stride - 1, entries);
-                if (last.empty() || placeOfFirst(last) >= item)
-                    break;
-                entries = withoutFirst(1, last);
-            }
+        while (m_state.m_layout == Layout::Counters && hasMore()) {
+            const size_t size = pageHeadBytes + ByteReader(rest()).u32();
+            if (size >= rest().size() || placeOfFirstIn(rest().substr(size)) > item)
+                return;
+            m_from = ByteReader(rest().substr(size));
+            m_pageEnd = m_from.remaining();
         }
-        m_from = ByteReader(entries);
     }
 
-    void readThrough(ItemName item)
+    void readOnly(ItemName item)
     {
-        while (m_left > 0 && !hasFailed() && placeOfFirst(rest()) <= item)
-            readEntry();
+        for (bool isPast = false; !isPast && hasMore();) {
+            const ItemName place = readEntry().place();
+            isPast = place > item;
+            if (place != item)
+                m_state.m_entries.pop_back();
+        }
+    }
+
+    // The last page that this reads lies wholly after the item, so no change of the item can move its end.
+    void readPagesBeyond(ItemName item)
+    {
+        for (bool isPast = false; !isPast && hasMore();) {
+            isPast = readEntry().place() > item;
+            while (m_from.remaining() > m_pageEnd && !hasFailed())
+                readEntry();
+        }
     }
 
     void readRest()
     {
         constexpr size_t roomForUpdate = 4;
-        m_state.m_entries.reserve(std::min<size_t>(m_left, maxItems) + roomForUpdate);
-        while (m_left > 0 && !hasFailed())
+        m_state.m_entries.reserve(std::min<size_t>(m_count, maxItems) + roomForUpdate);
+        while (hasMore())
             readEntry();
-        if (!m_from.finished())
+        if (m_state.m_entries.size() != m_count)
             m_from.fail();
     }
 
 private:
-    void readEntry()
+    bool hasMore() const { return m_from.remaining() > 0 && !hasFailed(); }
+
+    // Adds an entry even if it fails.
+    const Entry& readEntry()
     {
-        --m_left;
-        const quint64 head = m_from.varint();
-        const quint64 dot = m_from.varint();
-        if (head / 16 >= m_state.m_seen.entries().size())
-            return m_from.fail();
-        const VersionVector::Entry& last = m_state.m_seen.entries()[head / 16];
+        if (m_from.remaining() == m_pageEnd) {
+            const qsizetype size = m_from.u32();
+            m_pageEnd = m_from.remaining() - size;
+        }
         Entries& entries = m_state.m_entries;
         Entry& entry = entries.emplace_back();
+        const quint64 head = m_from.varint();
+        const quint64 dot = m_from.varint();
+        if (head / 16 >= m_state.m_seen.entries().size()) {
+            m_from.fail();
+            return entry;
+        }
+        const VersionVector::Entry& last = m_state.m_seen.entries()[head / 16];
         entry.type = static_cast<Type>(head / 4 % 4);
         entry.kind = static_cast<Entry::Kind>(head % 4);
         entry.dot = {last.actor, m_state.m_layout == Layout::Counters ? dot : last.counter - dot};
         entry.name = viewOf(m_from.view(m_from.remaining()));
         if (entry.type != Type::Set)
             entry.payload = viewOf(m_from.view(m_from.remaining()));
-        if (entry.dot.counter == 0 || dot > last.counter || !entry.isValid() ||
+        if (entry.dot.counter == 0 || dot > last.counter || !entry.isValid() || m_pageEnd < 0 ||
+            m_from.remaining() < m_pageEnd ||
             (entries.size() > 1 && !isBefore(entries[entries.size() - 2], entry)))
             m_from.fail();
+        return entry;
     }
 
     State& m_state;
     const std::string_view m_bytes;
     ByteReader m_from;
-    quint64 m_left = 0; // entries
+    quint64 m_count = 0;     // of all entries
+    qsizetype m_pageEnd = 0; // the bytes that remain after the present page
     bool m_isUniform = false;
 };
 
@@ -210,8 +218,8 @@ std::optional<State> State::decode(const QByteArray& bytes, std::optional<ItemNa
     State state;
     Reader reader(state, bytes);
     if (only) {
-        reader.passUpTo(*only);
-        reader.readThrough(*only);
+        reader.passPagesBefore(*only);
+        reader.readOnly(*only);
     } else {
         reader.readRest();
     }
@@ -225,16 +233,16 @@ std::optional<State> State::decodeFor(const QByteArray& bytes, const Update& upd
     if (update.scope == Update::Scope::Whole || !update.original.isEmpty() || !reader.hasOnly(update.type))
         return decode(bytes);
     const std::string_view all = reader.rest();
-    const quint64 entries = reader.entriesLeft();
     if (!update.changes.empty()) {
         const auto nameIn = [](const Change& change) { return viewOf(change.item.name); };
         const auto [first, last] = std::ranges::minmax(update.changes | std::views::transform(nameIn));
-        reader.passUpTo({update.type, first});
+        reader.passPagesBefore({update.type, first});
         state.m_passed.before = all.substr(0, all.size() - reader.rest().size());
-        reader.readThrough({update.type, last});
+        reader.readPagesBeyond({update.type, last});
     }
     state.m_passed.after = reader.rest();
-    state.m_passed.entries = entries - state.m_entries.size();
+    state.m_passed.entries =
+        reader.entryCount() - std::min<quint64>(reader.entryCount(), state.m_entries.size());
     state.m_passed.type = update.type;
     return reader.hasFailed() ? std::nullopt : std::optional(std::move(state));
 }
@@ -242,7 +250,7 @@ std::optional<State> State::decodeFor(const QByteArray& bytes, const Update& upd
 QByteArray State::encodedAfter(QByteArrayView front) const
 {
     const std::vector<VersionVector::Entry>& actors = m_seen.entries();
-    size_t likelyBytes = 12 + 12 * actors.size() + m_passed.before.size() + m_passed.after.size();
+    size_t likelyBytes = 16 + 12 * actors.size() + m_passed.before.size() + m_passed.after.size();
     bool isUniform = true;
     for (const Entry& entry : m_entries) {
         likelyBytes += 8 + entry.name.size() + entry.payload.size();
@@ -265,11 +273,21 @@ QByteArray State::encodedAfter(QByteArrayView front) const
     to.varint(entryCount());
     to.raw(m_passed.before);
     auto last = actors.begin();
-    for (const Entry& entry : m_entries) {
+    qsizetype pageAt = 0; // of the open page; 0: none
+    for (size_t at = 0; const Entry& entry : m_entries) {
+        if (hasCounters && pageAt == 0) {
+            pageAt = to.size();
+            to.u32(0);
+        }
         if (last->actor != entry.dot.actor)
             last = std::ranges::lower_bound(actors, entry.dot.actor, {}, &VersionVector::Entry::actor);
         writeEntry(to, entry, static_cast<quint64>(last - actors.begin()),
                    hasCounters ? entry.dot.counter : last->counter - entry.dot.counter);
+        const bool isLast = ++at == m_entries.size();
+        if (hasCounters && (isLast || (endsPage(entry.name) && m_entries[at].place() != entry.place()))) {
+            to.patchU32(pageAt, static_cast<quint32>(to.size() - pageAt) - pageHeadBytes);
+            pageAt = 0;
+        }
     }
     to.raw(m_passed.after);
     return to.take();

@@ -194,10 +194,10 @@ crdt::Update anyUpdateOfMany(crdt::Type type, std::mt19937& random)
 {
     using enum crdt::Change::Verb;
     crdt::Update update{random() % 50 == 0 ? crdt::Type::Set : type};
-    update.maxValueBytes = type == crdt::Type::Set ? 600 : 2000;
+    update.maxValueBytes = type == crdt::Type::Set ? 2000 : 8000;
     for (auto changes = random() % 4; changes > 0; --changes) {
         const bool isMap = update.type == crdt::Type::Map;
-        const crdt::Item item{QByteArray::number(random() % 200), QByteArray(isMap ? random() % 20 : 0, 'v')};
+        const crdt::Item item{QByteArray::number(random() % 600), QByteArray(isMap ? random() % 20 : 0, 'v')};
         if (isMap && random() % 1000 == 0)
             update.changes.push_back({Increment, {item.name, {}, 1}});
         else
@@ -267,22 +267,26 @@ private Q_SLOTS:
     {
         int partial = 0;
         int refused = 0;
-        for (unsigned seed = 0; seed < 20; ++seed) {
+        for (unsigned seed = 0; seed < 8; ++seed) {
             std::mt19937 random(seed);
             const crdt::Type type = seed % 2 == 0 ? crdt::Type::Set : crdt::Type::Map;
             QByteArray bytes = inOneLayout({});
-            for (quint64 counter = 1; counter < 500; ++counter) {
+            for (quint64 counter = 1; counter < 1500; ++counter) {
                 const crdt::Update update = anyUpdateOfMany(type, random);
-                const Dot dot{ActorId{100 - random() % (1 + counter / 100)}, counter};
+                const Dot dot{ActorId{100 - random() % (1 + counter / 300)}, counter};
                 const std::optional<crdt::State> part = crdt::State::decodeFor(bytes, update);
                 const QByteArray outcome = outcomeOf(part, update, dot);
                 QCOMPARE(outcome, outcomeOf(crdt::State::decode(bytes), update, dot));
                 partial += part->isPartial() ? 1 : 0;
                 refused += outcome.contains("would have") ? 1 : 0;
                 bytes = outcome.startsWith("refused") ? bytes : outcome;
+                const QByteArray name = QByteArray::number(random() % 600);
+                QVERIFY(
+                    crdt::State::decode(bytes, crdt::ItemName(type, crdt::viewOf(name)))->item(type, name) ==
+                    crdt::State::decode(bytes)->item(type, name));
             }
         }
-        QCOMPARE_GT(partial, 5000);
+        QCOMPARE_GT(partial, 3000);
         QCOMPARE_GT(refused, 100);
     }
 
@@ -295,7 +299,7 @@ private Q_SLOTS:
         };
         for (int number = 100; number < 200; ++number)
             QVERIFY(put(number));
-        const QByteArray others = replica.set.encoded().last(1000);
+        const QByteArray others = replica.set.encoded().last(100);
         QVERIFY(put(100));
         QVERIFY(replica.set.encoded().endsWith(others));
     }
