@@ -32,7 +32,7 @@ void SubtotalFolder::prepare(const Key& key, Edit& update)
     crdt::FoldOrder order;
     if (stored.size() < order.leastBytes)
         return;
-    const SiblingSet own = SiblingSet::decode(key, stored).value_or(SiblingSet());
+    const SiblingSet own = m_node.replica.decode(key, stored).value_or(SiblingSet());
     order.leastBytes += crdt::foldBytesPerActor * std::ssize(own.context().entries());
     const bool awaitsFold = crdt::awaitsFold(own);
     if (awaitsFold)

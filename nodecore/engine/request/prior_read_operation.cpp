@@ -91,7 +91,7 @@ void PriorReadOperation::addReply(NodeId from, const Result<QByteArray>& held)
 {
     const bool isCompletePrimary = isReplica(from) && !m_ports.peers.isUnfilled(from);
     const Result<SiblingSet> set = held.and_then([this](const QByteArray& bytes) {
-        return bytes.isEmpty() ? SiblingSet() : SiblingSet::decode(key(), bytes);
+        return bytes.isEmpty() ? SiblingSet() : m_ports.replica.decode(key(), bytes);
     });
     if (set) {
         m_tally.markAnswered(from, m_time.since(m_ports.clock));

@@ -225,7 +225,7 @@ Result<ReadOperation::Reply> ReadOperation::decoded(NodeId from, const QByteArra
     });
     if (same != m_replies.end())
         return Reply{from, same->set, same->decoded};
-    Result<SiblingSet> decoded = SiblingSet::decode(m_request.key, set);
+    Result<SiblingSet> decoded = m_ports.replica.decode(m_request.key, set);
     if (decoded)
         return Reply{from, set, std::move(*decoded)};
     m_ports.replica.integrity().foundDamagedMessage(m_request.key, QStringLiteral("as the answer to a read"));

@@ -28,7 +28,7 @@ void Replica::rehearseWrite(StoreReader& reader, const Key& key) const
 
 Result<QByteArray> Replica::usable(Slot at, const Key& key, const QByteArray& bytes)
 {
-    const Soundness soundness = SiblingSet::verify(key, bytes);
+    const Soundness soundness = m_records.verify(key, bytes);
     if (soundness == Soundness::Sound)
         return bytes;
     if (soundness == Soundness::Unchecked)
@@ -94,7 +94,7 @@ std::optional<DecodedSet> Replica::usualCopy(const Key& key)
         return std::nullopt;
     if (held->isEmpty())
         return DecodedSet();
-    Result<SiblingSet> set = SiblingSet::decode(key, *held);
+    Result<SiblingSet> set = decode(key, *held);
     if (!set || (!set->hasValue() && whyAbsenceIsUnproven(at)))
         return std::nullopt;
     return DecodedSet{std::move(*held), std::move(*set)};

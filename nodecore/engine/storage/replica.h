@@ -63,6 +63,12 @@ public:
     void rehearseRead(StoreReader& reader, const Key& key) const;
     void rehearseWrite(StoreReader& reader, const Key& key) const;
 
+    // See RecentSets.
+    [[nodiscard]] Result<SiblingSet> decode(const Key& key, const QByteArray& bytes)
+    {
+        return m_records.recent.decode(key, bytes);
+    }
+
     WallTime wallNow() const { return m_records.clock.wallNow(); }
 
     // Returns this node's own durable set, encoded; empty if there is none. Errors: Damaged if it must not be

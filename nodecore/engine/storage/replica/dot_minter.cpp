@@ -8,7 +8,6 @@
 #include "nodecore/engine/version/delta.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/seen.h"
-#include "nodecore/engine/version/sole_value.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
@@ -83,9 +82,9 @@ bool DotMinter::canMint(const Key& key)
     const Result<std::optional<QByteArray>> bytes = m_records.store.latestObject(at, key);
     if (!bytes || m_records.hints.hasDamaged())
         return false;
-    if (!*bytes || soleValueIn(key, **bytes))
+    if (!*bytes)
         return true;
-    const Soundness soundness = SiblingSet::verify(key, **bytes);
+    const Soundness soundness = m_records.verify(key, **bytes);
     if (soundness <= Soundness::Incomplete)
         return true;
     m_records.foundUnsound(at, key, soundness);

@@ -14,6 +14,12 @@ void OwnRecords::foundUnsound(Slot at, const Key& key, Soundness how)
     integrity.foundDamaged(key, {at, how, actor.id(), false});
 }
 
+Soundness OwnRecords::verify(const Key& key, const QByteArray& bytes)
+{
+    const bool isLarge = bytes.size() >= RecentSets::leastBytes && SiblingSet::hasChecksums(bytes);
+    return isLarge && recent.decode(key, bytes) ? Soundness::Sound : SiblingSet::verify(key, bytes);
+}
+
 Result<HeldSet> OwnRecords::latest(Slot at, const Key& key)
 {
     Result<std::optional<QByteArray>> bytes = store.latestObject(at, key);
@@ -22,7 +28,9 @@ Result<HeldSet> OwnRecords::latest(Slot at, const Key& key)
     HeldSet held;
     if (!*bytes)
         return held;
-    Result<SiblingSet> set = SiblingSet::decodeForRepair(key, **bytes);
+    Result<SiblingSet> set = recent.decode(key, **bytes).or_else([&](const Error&) {
+        return SiblingSet::decodeForRepair(key, **bytes);
+    });
     if (!set) {
         foundUnsound(at, key, Soundness::Damaged);
         const IntegrityLog::Damaged* damaged = integrity.find(key);
@@ -68,6 +76,7 @@ void OwnRecords::put(RecordBatch& batch, Slot at, const Key& key, const HeldSet&
 {
     batch.putObject(at, key, held.encoded.isEmpty() ? held.set.encoded() : held.encoded, held.set.hasValue());
     batch.objects.back().replacesDamaged = held.isDamaged;
+    recent.remember(key, batch.objects.back().bytes.value_or(QByteArray()), held.set);
     // A damaged TTL might be too short, so a damaged set keeps the due times that it had.
     if ((held.mayBeIndexed || held.set.hasExpiry()) && !held.set.hasDamagedVersion())
         expiries.update(batch, key, held.set, held.mayBeIndexed);

@@ -9,6 +9,7 @@
 #include "nodecore/engine/storage/hint_store.h"
 #include "nodecore/engine/storage/integrity_log.h"
 #include "nodecore/engine/storage/replica/own_actor.h"
+#include "nodecore/engine/storage/replica/recent_sets.h"
 #include "nodecore/engine/storage/replica/sibling_watch.h"
 
 #include <vector>
@@ -48,8 +49,11 @@ struct OwnRecords {
     ExpiryIndex expiries{store, clock};
     SiblingWatch siblings = {};
     HybridClock stamps{clock};
+    RecentSets recent{clock};
 
     Slot slot(const Key& key) const { return slotOf(partitioner, key); }
+    // See SiblingSet::verify().
+    Soundness verify(const Key& key, const QByteArray& bytes);
     // Durable or not. A record that is damaged completely counts as empty and incomplete once the actor has
     // changed; until then this returns Damaged.
     [[nodiscard]] Result<HeldSet> latest(Slot at, const Key& key);
