@@ -195,9 +195,11 @@ void RollingUpgradeTest::onlyAFinalizedClusterTakesItsBackups()
     RingnodeProcess other(RingnodeProcess::alone(u"other"_s, path(9, ""))
                           << u"--offer-protocol"_s << QString::number(older));
     QVERIFY2(other.waitUntilServing(), qPrintable(other.log()));
-    const RingctlResult refused = ringctl({u"restore"_s, m_folder.filePath(u"backups"_s), u"--yes"_s}, {},
-                                          urlOfAddress(other.listening(u"http"_s)).toString());
-    QVERIFY2(refused.exitCode != 0 && refused.errors.contains("too old for this data"), refused.errors);
+    for (const QString& option : {u"--dry-run"_s, u"--yes"_s}) {
+        const RingctlResult refused = ringctl({u"restore"_s, m_folder.filePath(u"backups"_s), option}, {},
+                                              urlOfAddress(other.listening(u"http"_s)).toString());
+        QVERIFY2(refused.exitCode != 0 && refused.errors.contains("too old for this data"), refused.errors);
+    }
 }
 
 void RollingUpgradeTest::aRollingRestartKeepsTheFinalizedProtocol()

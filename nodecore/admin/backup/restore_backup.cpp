@@ -52,8 +52,7 @@ public:
 
     RestoreReport run()
     {
-        if (const Result<void> ready = checkProtocol().and_then([this] { return skipSavedVersions(); });
-            !ready) {
+        if (const Result<void> ready = skipSavedVersions(); !ready) {
             m_report.stoppedBy = {ready.error().code, u"No key was restored. "_s + ready.error().message};
             return m_report;
         }
@@ -74,18 +73,6 @@ public:
     }
 
 private:
-    Result<void> checkProtocol()
-    {
-        const BackupCounts counts = m_backup.manifest().counts();
-        if (counts.merging == 0 && counts.ofProtocol13 == 0)
-            return {};
-        const quint16 needed = counts.ofProtocol13 > 0 ? firstVersionWithKindsOfWrite : oldestProtocolVersion;
-        return askAnySource(m_port, m_target, {"GET", route::versions.data(), {}, {}})
-            .and_then([needed](const QByteArray& body) {
-                return checkProtocolInUse(objectFrom(body).value_or(QJsonObject()), needed);
-            });
-    }
-
     Result<void> skipSavedVersions()
     {
         const Manifest& saved = m_backup.manifest();
@@ -262,10 +249,27 @@ Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<i
     });
 }
 
+Result<void> checkProtocolFor(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup)
+{
+    const BackupCounts counts = backup.manifest().counts();
+    if (counts.merging == 0 && counts.ofProtocol13 == 0)
+        return {};
+    const quint16 needed = counts.ofProtocol13 > 0 ? firstVersionWithKindsOfWrite : oldestProtocolVersion;
+    return askAnySource(port, target, {"GET", route::versions.data(), {}, {}})
+        .and_then([needed](const QByteArray& body) {
+            return checkProtocolInUse(objectFrom(body).value_or(QJsonObject()), needed);
+        })
+        .transform_error([](const Error& why) {
+            return Error{why.code, u"No key was restored. "_s + why.message};
+        });
+}
+
 RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options)
 {
-    Result<StrictGap> gap = findStrictGap(target, backup, options);
+    Result<StrictGap> gap = checkProtocolFor(port, target, backup).and_then([&] {
+        return findStrictGap(target, backup, options);
+    });
     if (!gap)
         return {.keys = {}, .firstRefused = {}, .stoppedBy = gap.error()};
     addMissingPrefixes(port, target, options, *gap);

@@ -66,6 +66,9 @@ private:
     Manifest m_manifest;
 };
 
+// Returns Conflict if the cluster's peer protocol is too old for the backup's values.
+[[nodiscard]] Result<void> checkProtocolFor(ClusterPort& port, const SourceSurvey& target,
+                                            const VerifiedBackup& backup);
 // Restores the strict prefixes, the indexes and the keys of clients, and no reserved key.
 RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options);
