@@ -64,4 +64,7 @@ if(RINGMASTER_SANITIZE STREQUAL "thread")
     target_compile_options(ringmaster_tsan PRIVATE -fsanitize=thread)
     target_link_libraries(ringmaster_options INTERFACE ringmaster_tsan)
     target_link_options(ringmaster_options INTERFACE LINKER:--no-as-needed)
+    # Only a definition in the program itself comes before that of the sanitizer.
+    add_library(ringmaster_tsan_start OBJECT tests/support/tsan/process_start.cpp)
+    target_link_libraries(ringmaster_options INTERFACE $<TARGET_OBJECTS:ringmaster_tsan_start>)
 endif()
