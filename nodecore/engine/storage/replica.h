@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // This node's own copy of the data. It answers reads itself, and owns the parts in replica/ that change it.
 //
-// Each read of the store, and each set from another node, is verified by checksums. A damaged copy is given
-// to nobody: reads fail with Damaged, and never report the key as absent. Sets from other nodes are still
-// merged into it durably, so acknowledgements remain true. The copy can be read again once every damaged
-// version has been replaced or superseded. If even the causal history is damaged, this node first changes its
-// actor, because dots that it has minted are lost and must not be minted again. The replacement set counts as
-// incomplete until all other replicas have answered (see RecordMender).
+// Each read of the store, and each set from another node, is verified by checksums. RecentSets keeps the
+// result for a moment. A damaged copy is given to nobody: reads fail with Damaged, and never report the key
+// as absent. Sets from other nodes are still merged into it durably, so acknowledgements remain true. The
+// copy can be read again once every damaged version has been replaced or superseded. If even the causal
+// history is damaged, this node first changes its actor, because dots that it has minted are lost and must
+// not be minted again. The replacement set counts as incomplete until all other replicas have answered (see
+// RecordMender).
 #pragma once
 
 #include "nodecore/engine/storage/prefetcher.h"

@@ -53,7 +53,9 @@ Result<void> MergedScan::readRow()
 Row MergedScan::rowOf(const Memtable::Entry& entry) const
 {
     Row row{.area = entry.area(), .name = entry.name().toByteArray(), .value = valueOf(entry)};
-    if (m_skipsSoleValues && row.value.bytes.size() > segments::maxInlineBytes)
+    // Only a version that this process has committed has a hash. One from the disk may have a damaged TTL.
+    if (m_skipsSoleValues && row.value.bytes.size() > segments::maxInlineBytes &&
+        entry.hashOf(row.value.bytes))
         row.soleUntil = soleValueUntil(row.value.bytes);
     if (row.soleUntil)
         row.value.bytes.clear();

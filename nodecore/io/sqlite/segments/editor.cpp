@@ -1,12 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/segments/editor.h"
 
+#include "nodecore/engine/version/sibling_set.h"
 #include "nodecore/engine/version/sole_value.h"
 #include "nodecore/io/sqlite/segments/lookup.h"
 #include "nodecore/io/sqlite/segments/packing.h"
 #include "nodecore/io/sqlite/tables/patch.h"
 
 namespace ringmaster::segments {
+
+namespace {
+
+// A damaged TTL must not hide the key from listings.
+std::optional<WallTime> verifiedSoleUntil(const Change& change)
+{
+    const Result<Key> key = Key::fromBytes(change.name);
+    const bool isSound = key && SiblingSet::verify(*key, change.next.bytes) == Soundness::Sound;
+    return isSound ? soleValueUntil(change.next.bytes) : std::nullopt;
+}
+
+} // namespace
 
 Result<std::unique_ptr<Editor>> Editor::on(Connection& connection, KeyedTables& keyed, SharedManifest& shared)
 {
@@ -107,7 +120,7 @@ Result<bool> Editor::putAsPatch(const Change& change, size_t stripe)
     entry.bytes = patch;
     entry.rowSize = row->size();
     entry.borrowsRow = true;
-    entry.soleUntil = soleValueUntil(change.next.bytes);
+    entry.soleUntil = verifiedSoleUntil(change);
     return add(entry, stripe).transform([] { return true; });
 }
 
@@ -135,7 +148,7 @@ Result<void> Editor::put(const Change& change)
         entry.bytes = {};
         entry.largeRow = ++m_lastLargeId;
         if (m_isFinalized && isSlot(change.area))
-            entry.soleUntil = soleValueUntil(change.next.bytes);
+            entry.soleUntil = verifiedSoleUntil(change);
         if (Result<void> done = m_tables.largeValues.insert(entry.largeRow, bytes); !done)
             return done;
     }

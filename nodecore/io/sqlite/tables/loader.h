@@ -28,8 +28,10 @@ struct LoadedStore {
     std::vector<SlotSummary> summaries() const;
 };
 
-// Changes nothing. Returns Damaged if anything cannot be read or is inconsistent. A change has no value if a
-// later patch has built on it, and damagedBytes() if the base of its own patch is damaged.
+// Changes nothing. Returns Damaged if anything cannot be read or is inconsistent.
+//
+// Patches are applied. To bound the memory, a change loses its bytes when a later patch of its record uses
+// them. A patch with a damaged base gives damagedBytes().
 [[nodiscard]] Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath,
                                             Loading loading = Loading::Whole);
 

@@ -253,6 +253,22 @@ private Q_SLOTS:
         QVERIFY(!listed().soleUntil && listed().bytes == set.encoded());
     }
 
+    // The damage may be in its TTL.
+    void aListingGetsTheBytesOfADamagedValue()
+    {
+        SiblingSet set;
+        set.write(keyOf("k"), {}, noise(20'000), ActorId{1}, WallTime{1000});
+        const QByteArray damaged = set.encoded().chopped(4) + "flip";
+        PatchingStore disk;
+        disk.fold(put(1, "k", damaged));
+        disk.options().cacheBytes = 1 << 20;
+        disk.reopen();
+        const PrefixScan all{.from = {}, .last = lastSlot, .maxRecords = 9, .skipsSoleValues = true};
+        QCOMPARE(disk.store().scanPrefix(all).value().records.at(0).bytes.size(), damaged.size());
+        QCOMPARE(durable(disk.store(), 1, "k"), Bytes(damaged)); // now it is in the cache
+        QCOMPARE(disk.store().scanPrefix(all).value().records.at(0).bytes.size(), damaged.size());
+    }
+
     void aListingOfAnEarlierSchemaEndsAtItsByteLimit_data()
     {
         QTest::addColumn<int>("cacheBytes");
