@@ -198,7 +198,7 @@ void RollingUpgradeTest::onlyAFinalizedClusterTakesItsBackups()
     for (const QString& option : {u"--dry-run"_s, u"--yes"_s}) {
         const RingctlResult refused = ringctl({u"restore"_s, m_folder.filePath(u"backups"_s), option}, {},
                                               urlOfAddress(other.listening(u"http"_s)).toString());
-        QVERIFY2(refused.exitCode != 0 && refused.errors.contains("too old for this data"), refused.errors);
+        QVERIFY2(refused.exitCode == 6 && refused.errors.contains("too old for this data"), refused.errors);
     }
 }
 

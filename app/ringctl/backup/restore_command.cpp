@@ -293,10 +293,10 @@ ExitCode restoreFromFolder(const Invocation& in)
     const QString onDatabases = backup->manifest().noteOnRedisDatabases(target->members.hasRedisDatabases);
     if (!onDatabases.isEmpty())
         note(onDatabases);
-    if (isDryRun) {
-        const Result<void> fits = checkProtocolFor(port, *target, *backup);
-        return fits ? reportPreview(in, *backup, *target, *options) : fail(fits.error(), in.json);
-    }
+    if (const Result<void> fits = checkProtocolFor(port, *target, *backup); !fits)
+        return fail(fits.error(), in.json);
+    if (isDryRun)
+        return reportPreview(in, *backup, *target, *options);
     const Result<StrictGap> gap = findStrictGap(*target, *backup, *options);
     if (!gap)
         return fail(gap.error(), in.json);
