@@ -643,8 +643,10 @@ void Coordinator::beginWrite(PendingWrite&& write, std::optional<MintedWrite> ea
     };
     const HintOrigin origin{m_ports.peers.self(), request.trace.value};
     if (earlier)
-        m_ports.replica.minter().confirm(kept.hintOwner(), request.key, std::move(*earlier), origin, minted);
-    else if (const std::optional<NodeId> owner = kept.hintOwner())
+        return m_ports.replica.minter().confirm(kept.hintOwner(), request.key, std::move(*earlier), origin,
+                                                minted);
+    m_remembered.mintBegan(name);
+    if (const std::optional<NodeId> owner = kept.hintOwner())
         m_ports.replica.minter().mintAsHint(*owner, request.key, editOf(request, m_ports.clock.now()), origin,
                                             minted);
     else
@@ -654,6 +656,8 @@ void Coordinator::beginWrite(PendingWrite&& write, std::optional<MintedWrite> ea
 void Coordinator::mintForBatch(BatchedWrites::Ticket ticket)
 {
     const PutRequest& request = BatchedWrites::requestOf(ticket);
+    if (!request.idempotencyId.isEmpty())
+        m_remembered.mintBegan({request.idempotencyId, request.key});
     m_ports.replica.minter().mint(
         request.key, preparedEditOf(request), [this, ticket](Result<MintedWrite> result) {
             if (const PutRequest& write = BatchedWrites::requestOf(ticket); !write.idempotencyId.isEmpty())

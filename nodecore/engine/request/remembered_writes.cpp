@@ -40,7 +40,7 @@ RememberedWrites::Lookup RememberedWrites::begin(const PutRequest& request, Mono
         Write write;
         write.digest = digestOf(request);
         write.quorum = quorum;
-        write.isMinting = write.isClientWaiting = true;
+        write.isClientWaiting = true;
         m_writes.emplace(name, std::move(write));
         return Unknown{};
     }
@@ -60,6 +60,12 @@ RememberedWrites::Lookup RememberedWrites::begin(const PutRequest& request, Mono
     write.isClientWaiting = true;
     write.settledAs = 0;
     return Minted{*write.minted};
+}
+
+void RememberedWrites::mintBegan(const Name& name)
+{
+    if (const auto found = m_writes.find(name); found != m_writes.end())
+        found->second.isMinting = true;
 }
 
 void RememberedWrites::mintFinished(const Name& name, const Result<MintedWrite>& minted, MonoTime now)
@@ -83,9 +89,6 @@ void RememberedWrites::answered(const Name& name, const RequestResult<PutRespons
     found->second.isClientWaiting = false;
     if (result)
         found->second.response = *result;
-    // The write was refused before anything was minted.
-    else if (!result.error().mayExist && !found->second.minted)
-        found->second.isMinting = false;
     settle(found, now);
 }
 

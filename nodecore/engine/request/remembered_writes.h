@@ -34,7 +34,7 @@ public:
     };
 
     // What the coordinator has to do with a write.
-    struct Unknown {};    // first attempt: mint it, then call mintFinished() and answered()
+    struct Unknown {};    // first attempt: report each mint of it, and call answered()
     struct InProgress {}; // an earlier attempt has not finished: refuse
     struct IdReused {};   // the id belongs to a different write: refuse
     struct Acknowledged { // an earlier attempt succeeded: return its response
@@ -55,6 +55,7 @@ public:
 
     // Looks up a write, and remembers it from now on if it is unknown.
     Lookup begin(const PutRequest& request, MonoTime now);
+    void mintBegan(const Name& name);
     // Minting has succeeded or failed. May be called after answered().
     void mintFinished(const Name& name, const Result<MintedWrite>& minted, MonoTime now);
     void answered(const Name& name, const RequestResult<PutResponse>& result, MonoTime now);

@@ -191,6 +191,26 @@ private Q_SLOTS:
         QCOMPARE(site.last(), QByteArrayList{"fresh"});
     }
 
+    void aWriteThatAStallHasStoppedMayBeRepeated()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("first")));
+        PutRequest write = set("second");
+        write.idempotencyId = "id";
+        write.options.receivedAt = site.cluster.clock(site.walk[0]).now();
+        const Answer stopped = site.begin(0, write);
+        site.cluster.pause(site.walk[0]);
+        site.cluster.runFor(1s);
+        site.cluster.resume(site.walk[0]);
+        site.cluster.runFor(10s);
+        QVERIFY(stopped->value().error_or(RequestFailure()).error.message.contains(u"stood still"));
+
+        write.options.receivedAt = site.cluster.clock(site.walk[0]).now();
+        const RequestResult<PutResponse> repeated = site.put(0, write);
+        QVERIFY2(repeated, qPrintable(repeated.error_or(RequestFailure()).error.message));
+        QCOMPARE(site.last(), QByteArrayList{"second"});
+    }
+
     void aRenewalOutdatesNoContextAndUndoesNoDelete()
     {
         Site site;

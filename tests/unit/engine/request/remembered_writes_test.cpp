@@ -148,6 +148,7 @@ private Q_SLOTS:
                 writes.begin(writeOf(named("id"), QByteArray("v")), at(1s)));
         };
         QVERIFY(isUnderWay());
+        writes.mintBegan(named("id"));
         // The client's deadline has passed, but the mint may still succeed.
         writes.answered(named("id"), std::unexpected(failed(true)), at(1s));
         QVERIFY(isUnderWay());
@@ -176,7 +177,10 @@ private Q_SLOTS:
         RememberedWrites writes;
         (void)writes.begin(writeOf(named("refused"), QByteArray("v")), at(0s));
         writes.answered(named("refused"), std::unexpected(failed(false)), at(0s));
+        (void)writes.begin(writeOf(named("maybe elsewhere"), QByteArray("v")), at(0s));
+        writes.answered(named("maybe elsewhere"), std::unexpected(failed(true)), at(0s));
         (void)writes.begin(writeOf(named("no disk"), QByteArray("v")), at(0s));
+        writes.mintBegan(named("no disk"));
         writes.mintFinished(named("no disk"), std::unexpected(Error{ErrorCode::ReadOnly, {}}), at(0s));
         writes.answered(named("no disk"), std::unexpected(failed(false)), at(0s));
         QCOMPARE(writes.size(), size_t{0});
