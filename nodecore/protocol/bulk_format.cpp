@@ -4,6 +4,8 @@
 #include "nodecore/base/bytes.h"
 #include "nodecore/engine/version/expiry.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
@@ -11,12 +13,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr quint8 bulkFormat = 1;
+constexpr quint8 bulkFormatWithEnds = 2;
 constexpr qsizetype maxStampBytes = 64;
 
-ByteWriter beginBulkBody(const QByteArray& stamp, size_t count)
+ByteWriter beginBulkBody(quint8 format, const QByteArray& stamp, size_t count)
 {
     ByteWriter to(4096);
-    to.u8(bulkFormat);
+    to.u8(format);
     to.bytes(stamp);
     to.varint(count);
     return to;
@@ -26,12 +29,16 @@ ByteWriter beginBulkBody(const QByteArray& stamp, size_t count)
 
 QByteArray encodeBulkRequest(const BulkRequest& request)
 {
-    ByteWriter to = beginBulkBody(request.stamp, request.entries.size());
+    const bool hasEnds = std::ranges::any_of(request.entries, &BulkEntry::expiresMs);
+    ByteWriter to =
+        beginBulkBody(hasEnds ? bulkFormatWithEnds : bulkFormat, request.stamp, request.entries.size());
     for (const BulkEntry& entry : request.entries) {
         to.bytes(entry.key.bytes());
         to.bytes(entry.value);
         to.bytes(entry.context);
         to.varint(static_cast<quint64>(entry.ttl.count()));
+        if (hasEnds)
+            to.varint(static_cast<quint64>(entry.expiresMs));
     }
     return to.take();
 }
@@ -42,9 +49,11 @@ Result<BulkRequest> decodeBulkRequest(QByteArrayView body)
         return failure(code, why + u" Nothing was read or written."_s);
     };
     ByteReader from(body);
-    if (from.u8() != bulkFormat)
-        return refused(ErrorCode::Malformed,
-                       u"A bulk request is binary and begins with the byte 1; /api/v1/batch takes JSON."_s);
+    const quint8 format = from.u8();
+    if (format != bulkFormat && format != bulkFormatWithEnds)
+        return refused(
+            ErrorCode::Malformed,
+            u"A bulk request is binary and begins with the byte 1 or 2; /api/v1/batch takes JSON."_s);
     const QByteArray stamp = from.bytes(maxStampBytes);
     const quint64 count = from.varint();
     if (count > maxBulkEntries)
@@ -57,14 +66,16 @@ Result<BulkRequest> decodeBulkRequest(QByteArrayView body)
         QByteArray value = from.bytes(body.size());
         QByteArray context = from.bytes(body.size());
         const quint64 ttl = from.varint();
-        if (from.failed() || !key || ttl > static_cast<quint64>(maxTtl.count()))
+        const auto end = static_cast<qint64>(format == bulkFormatWithEnds ? from.varint() : 0);
+        if (from.failed() || !key || end < 0 || ttl > static_cast<quint64>(maxTtl.count()))
             return refused(ErrorCode::Malformed,
                            u"Entry %1 (counted from 0) is cut short, or its key or TTL is invalid."_s.arg(
                                entries.size()));
         entries.push_back({.key = std::move(*key),
                            .value = std::move(value),
                            .context = std::move(context),
-                           .ttl = std::chrono::seconds(ttl)});
+                           .ttl = std::chrono::seconds(ttl),
+                           .expiresMs = end});
     }
     if (!from.finished())
         return refused(ErrorCode::Malformed, u"The request does not end with its last entry."_s);
@@ -73,7 +84,7 @@ Result<BulkRequest> decodeBulkRequest(QByteArrayView body)
 
 QByteArray encodeBulkAnswer(const BulkAnswer& answer)
 {
-    ByteWriter to = beginBulkBody(answer.stamp, answer.results.size());
+    ByteWriter to = beginBulkBody(bulkFormat, answer.stamp, answer.results.size());
     for (const BulkResult& result : answer.results) {
         to.u8(static_cast<quint8>(result.outcome));
         to.bytes(result.context);

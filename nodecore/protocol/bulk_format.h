@@ -3,6 +3,7 @@
 // than the writes do.
 //
 //   request = 01, stamp:bytes, [key:bytes, value:bytes, context:bytes, ttl in seconds:var]
+//           | 02, the same with expires_ms:var after each ttl
 //   answer  = 01, stamp:bytes, [outcome:u8, context:bytes]                    in the request's order
 //
 // The time of a request with the stamp of an earlier answer counts from that answer, and only the same
@@ -27,6 +28,7 @@ struct BulkEntry {
     QByteArray value = {};
     QByteArray context = {};
     std::chrono::seconds ttl{0}; // 0: none
+    qint64 expiresMs = 0;        // see WholeValue
 };
 
 struct BulkResult {

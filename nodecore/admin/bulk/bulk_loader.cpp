@@ -113,7 +113,8 @@ void BulkLoader::writeValues(Target& node, const ChunkPtr& chunk, const QByteArr
             entries.push_back({.key = *Key::fromBytes(record.key),
                                .value = record.values.first(),
                                .context = *context,
-                               .ttl = record.wholeFromNow(0).ttl});
+                               .ttl = record.wholeFromNow(0).ttl,
+                               .expiresMs = record.ends.value(0)});
     }
     if (entries.empty())
         return m_ended(*chunk);

@@ -108,7 +108,10 @@ QByteArray jsonLine(const Record& record)
 
 WholeValue Record::whole(qsizetype value) const
 {
-    return {.bytes = values.at(value), .contentType = contentTypes.value(value), .ttl = ttlOf(value)};
+    return {.bytes = values.at(value),
+            .contentType = contentTypes.value(value),
+            .ttl = ttlOf(value),
+            .expiresMs = ends.value(value)};
 }
 
 void Record::noteStartOfTtls()
@@ -232,18 +235,21 @@ Result<Record> recordFromJson(const QByteArray& line, QStringView ttlField)
         if (!ttl)
             return failure(ErrorCode::Malformed,
                            u"\"ttl_s\" must be a whole number from 1 to %1"_s.arg(maxTtl.count()));
-        const qint64 end = each.value("expires_ms"_L1).toInteger();
+        const qint64 end =
+            ttlField == u"none" || ttlField == u"ttl_s" ? 0 : each.value("expires_ms"_L1).toInteger();
         if (ttlField == u"none") {
             ttl = std::chrono::seconds(0);
-        } else if (end > 0 && ttlField != u"ttl_s") {
+        } else if (end > 0) {
             ttl = std::min(
                 std::chrono::ceil<std::chrono::seconds>(Ttl(end - QDateTime::currentMSecsSinceEpoch())),
                 maxTtl);
             if (ttl->count() <= 0)
                 continue;
         }
-        record.append(
-            {.bytes = *value, .contentType = typeFieldOf(each).value_or(QByteArray()), .ttl = *ttl});
+        record.append({.bytes = *value,
+                       .contentType = typeFieldOf(each).value_or(QByteArray()),
+                       .ttl = *ttl,
+                       .expiresMs = end});
     }
     return Key::fromBytes(record.key).transform([&record](const Key&) { return record; });
 }

@@ -45,8 +45,8 @@ struct Record {
     QList<std::chrono::seconds> ttls = {}; // of each value, 0 for none; empty if no value has one
     QList<QByteArray> contentTypes = {};   // likewise
     bool isStrict = false;                 // the key was strict where the record comes from
-    QList<qint64> ends = {}; // for an export: each value's WholeValue::expiresMs; empty if no value has one
-    qint64 countedAtMs = 0;  // for an import: when the TTLs began, on the steady clock; 0 until it is noted
+    QList<qint64> ends = {};               // each value's WholeValue::expiresMs; empty if no value has one
+    qint64 countedAtMs = 0; // for an import: when the TTLs began, on the steady clock; 0 until it is noted
 
     WholeValue whole(qsizetype value) const;
     // The same with what is left of the TTL, so that a late write does not move the expiry.
@@ -54,7 +54,6 @@ struct Record {
     void noteStartOfTtls(); // only the first call counts
     std::chrono::seconds ttlOf(qsizetype value) const { return ttls.value(value, std::chrono::seconds(0)); }
     void append(const WholeValue& value);
-    void append(const QByteArray& value, std::chrono::seconds ttl) { append({.bytes = value, .ttl = ttl}); }
 
     friend bool operator==(const Record&, const Record&) = default;
 };

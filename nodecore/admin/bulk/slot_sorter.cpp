@@ -19,7 +19,7 @@ constexpr qint64 mostBucketBytes = qint64{4} << 20;
 constexpr qint64 frequentFrom = 32; // records in a slot, beyond twice the average
 
 //   record = slot:2, key:bytes, line:var, strict:1, counted at:var, values:var, [value:bytes, type:bytes,
-//   TTL:var]...
+//   TTL:var, end:var]...
 void writeSortedRecord(ByteWriter& to, Slot slot, const Record& record)
 {
     to.u16(slot.value);
@@ -29,10 +29,11 @@ void writeSortedRecord(ByteWriter& to, Slot slot, const Record& record)
     to.varint(static_cast<quint64>(record.countedAtMs));
     to.varint(static_cast<quint64>(record.values.size()));
     for (qsizetype at = 0; at < record.values.size(); ++at) {
-        const auto [bytes, contentType, ttl, expiresMs] = record.whole(at); // a record has no expiresMs
+        const auto [bytes, contentType, ttl, expiresMs] = record.whole(at);
         to.bytes(bytes);
         to.bytes(contentType);
         to.varint(static_cast<quint64>(ttl.count()));
+        to.varint(static_cast<quint64>(expiresMs));
     }
 }
 
@@ -51,8 +52,9 @@ void readSortedRecord(ByteReader& from, Record* record)
         const QByteArrayView bytes = from.view(from.remaining());
         const QByteArrayView type = from.view(from.remaining());
         const std::chrono::seconds ttl(from.varint());
+        const auto end = static_cast<qint64>(from.varint());
         if (record != nullptr)
-            record->append({.bytes = bytes.toByteArray(), .contentType = type.toByteArray(), .ttl = ttl});
+            record->append({bytes.toByteArray(), type.toByteArray(), ttl, end});
     }
 }
 

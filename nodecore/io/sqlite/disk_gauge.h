@@ -23,6 +23,7 @@ public:
         m_isSlow = m_isSlow ? m_level > Wait::zero() : m_level == capacity;
     }
     bool isSlow() const { return m_isSlow; }
+    bool mayBeSlow() const { return m_level > Wait::zero(); }
 
 private:
     Wait m_level{0};

@@ -33,7 +33,7 @@ public:
     LoadedRanges& loaded() { return m_loaded; }
     void countPreloaded(const Value& value, DiskGauge::Wait waited);
     void countWait(DiskGauge::Wait waited) { m_gauge.add(waited); }
-    bool isSlow() const { return m_gauge.isSlow(); }
+    const DiskGauge& gauge() const { return m_gauge; }
 
     // The filter of the keyed table; see StoredNames.
     void noteWritten(Area area, QByteArrayView name);

@@ -82,9 +82,10 @@ void Preloads::beginRound(Waiting waiter)
     if (waiter->request.owner.expired() || waiter->rounds == maxRounds || waiter->bytesLeft <= 0)
         return finish(waiter);
     RehearsalReader::Misses misses = missesOf(waiter->request.reads);
-    if (const auto first = waiter->asked.begin();
-        !isSlow() && first != waiter->asked.end() && std::get<Shape>(*first) == Shape::Record)
-        misses.records.clear(); // the sample was fast
+    if (const auto first = waiter->asked.begin(); !isSlow() && !m_store.disk.gauge().mayBeSlow() &&
+                                                  first != waiter->asked.end() &&
+                                                  std::get<Shape>(*first) == Shape::Record)
+        misses.records.clear(); // the sample was fast; one that leaves a doubt is followed by another
     const size_t most = std::min(firstLoads << std::min(waiter->rounds, 8), mostLoads);
     const auto isTaken = [&](Shape shape, segments::Place place) {
         return waiter->loading < most &&

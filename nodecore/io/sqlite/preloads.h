@@ -41,7 +41,7 @@ public:
     Q_DISABLE_COPY_MOVE(Preloads)
 
     void add(Preload request);
-    bool isSlow() const { return m_isSimulated || m_store.disk.isSlow(); }
+    bool isSlow() const { return m_isSimulated || m_store.disk.gauge().isSlow(); }
     bool isLoaded(const Rehearsal& reads) const;
     // Call this instead of Memtable::markFolded().
     void foldEnded(quint64 seq);

@@ -2,6 +2,7 @@
 """Tools that rewrite a value keep the exact moment of its expiry, although reads round the time left up."""
 
 import sys
+import time
 import unittest
 
 from resp import Resp
@@ -68,6 +69,26 @@ class KeptExpiry(Usage):
         ends = {key: self.expiries(node, key)[:1] for key in ("p/a", "p/b", "p/c") if self.make_siblings(node, key)}
         self.said(0, "resolve", "--prefix", "p/", "--rule", "newest", "--yes")
         self.assertEqual({key: self.expiries(node, key) for key in ends}, ends)
+
+    def test_an_import_keeps_the_expiry_of_every_kind_of_key(self) -> None:
+        node = self.cluster("--strict", "s/")[0]
+        plain = [f"k{number}" for number in range(3000)]  # enough for bulk requests
+        end = int(time.time()) * 1000 + 900_001
+        rows = "".join(f"{key},v,{end + number}\n" for number, key in enumerate(plain))
+        self.box.ctl("import", self.save("plain.csv", f"key,value,expires_ms\n{rows}"))
+        self.assertEqual([self.expiries(node, key) for key in plain[::100]], [[end + 100 * at] for at in range(30)])
+        self.make_siblings(node, "siblings")
+        node.write(b"s/lease", b"v", query="?ttl_s=900")
+        node.api("kv/typed?ttl_s=900", "PUT", b"v", {"Content-Type": "text/html"})
+        Resp(self.box, node.redis).pipeline([("HSET", "hash", "f", "v"), ("PEXPIRE", "hash", 900_123)])
+        ends = {key: self.expiries(node, key) for key in [*plain[::100], "siblings", "s/lease", "typed", "hash"]}
+        export = self.box.folder / "export.jsonl"
+        self.box.ctl("export", export)
+        for key in ends:
+            node.api(f"kv/{key}?w=3" if key != "s/lease" else f"kv/{key}", "DELETE")
+        for conflict in "skip", "replace":
+            self.box.ctl("import", export, "--on-conflict", conflict)
+            self.assertEqual({key: self.expiries(node, key) for key in ends}, ends, conflict)
 
     def test_an_expiry_that_is_no_number_is_refused(self) -> None:
         node = self.serve()

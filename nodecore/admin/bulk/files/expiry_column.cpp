@@ -79,12 +79,20 @@ bool isPartOfDate(const QString& word)
     return parts.contains(word);
 }
 
-double secondsUntil(double secondsSince1970)
+std::optional<ColumnExpiry> expiryAfter(double seconds)
 {
-    // In whole milliseconds, because a rounding error above a full second would add a second to the TTL.
-    const double momentMs = std::round(secondsSince1970 * 1000);
-    const double left = (momentMs - static_cast<double>(QDateTime::currentMSecsSinceEpoch())) / 1000;
-    return left > 0 ? left : -1;
+    if (seconds > static_cast<double>(maxTtl.count()))
+        return std::nullopt;
+    return ColumnExpiry{.ttl = std::chrono::seconds(static_cast<qint64>(std::ceil(seconds)))};
+}
+
+std::optional<ColumnExpiry> expiryAt(double msSince1970)
+{
+    const double left = (msSince1970 - static_cast<double>(QDateTime::currentMSecsSinceEpoch())) / 1000;
+    std::optional<ColumnExpiry> expiry = expiryAfter(left > 0 ? left : -1);
+    if (expiry)
+        expiry->expiresMs = static_cast<qint64>(msSince1970);
+    return expiry;
 }
 
 } // namespace
@@ -107,7 +115,7 @@ ExpiryColumn::ExpiryColumn(const QByteArray& name)
     m_holdsMoments = plain.startsWith(u"expir") && !plain.contains(duration) && !isLongUnit;
 }
 
-std::optional<double> ExpiryColumn::secondsOfNumber(double number) const
+std::optional<ColumnExpiry> ExpiryColumn::expiryOfNumber(double number) const
 {
     // No TTL is as long as the time from 1970 to 2001, and no time in seconds as large as that in ms.
     constexpr double firstMoment = 1e9;
@@ -119,37 +127,36 @@ std::optional<double> ExpiryColumn::secondsOfNumber(double number) const
         if (m_holdsMoments || months > mostMonths || months != std::floor(months))
             return std::nullopt;
         const QDateTime now = QDateTime::currentDateTimeUtc();
-        return static_cast<double>(now.secsTo(now.addMonths(static_cast<int>(months))));
+        return expiryAfter(static_cast<double>(now.secsTo(now.addMonths(static_cast<int>(months)))));
     }
     // To the microsecond, so that 1.1 hours are 3960 s, not a little more.
     const double seconds = std::max(1.0, std::round(number * m_unit.seconds * 1e6)) / 1e6;
     if (seconds >= firstMoment && m_unit.seconds <= 1)
-        return secondsUntil(seconds >= firstMoment * 1000 ? seconds / 1000 : seconds);
-    return m_holdsMoments ? std::nullopt : std::optional(seconds);
+        return expiryAt(std::round(seconds >= firstMoment * 1000 ? seconds : seconds * 1000));
+    return m_holdsMoments ? std::nullopt : expiryAfter(seconds);
 }
 
-std::optional<double> ExpiryColumn::secondsIn(const QString& text) const
+std::optional<ColumnExpiry> ExpiryColumn::expiryOfText(const QString& text) const
 {
     bool isNumber = false;
     const double number = text.toDouble(&isNumber);
     if (text.isEmpty() || text == u"null" || (isNumber && (number == 0 || number == -1)))
-        return 0;
+        return ColumnExpiry();
     if (isNumber)
-        return secondsOfNumber(number);
+        return expiryOfNumber(number);
     if (const auto duration = parseTtl(text))
-        return static_cast<double>(duration->count());
+        return ColumnExpiry{.ttl = *duration};
     const QDateTime moment = QDateTime::fromString(text, Qt::ISODate);
     if (!moment.isValid())
         return std::nullopt;
     const qint64 toUtc = moment.timeSpec() == Qt::LocalTime ? moment.offsetFromUtc() : 0;
-    return secondsUntil(static_cast<double>(moment.toSecsSinceEpoch() + toUtc));
+    return expiryAt(static_cast<double>(moment.toMSecsSinceEpoch() + toUtc * 1000));
 }
 
-Result<std::chrono::seconds> ExpiryColumn::ttlIn(const QByteArray& text) const
+Result<ColumnExpiry> ExpiryColumn::expiryIn(const QByteArray& text) const
 {
-    const std::optional<double> seconds = secondsIn(QString::fromUtf8(text).trimmed());
-    if (seconds && *seconds <= static_cast<double>(maxTtl.count()))
-        return std::chrono::seconds(static_cast<qint64>(std::ceil(*seconds)));
+    if (const std::optional<ColumnExpiry> expiry = expiryOfText(QString::fromUtf8(text).trimmed()))
+        return *expiry;
     return failure(ErrorCode::Malformed,
                    u"\"%1\" is %2, which is no expiry within ten years; --ttl-column none ignores it"_s.arg(
                        nameList({m_name}), nameList({text})));

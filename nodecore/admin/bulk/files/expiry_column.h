@@ -14,14 +14,18 @@ namespace ringmaster {
 // "ttl", "ttl_ms", "expires_at", "expires_in_days" and the like.
 bool namesExpiry(const QByteArray& name);
 
+struct ColumnExpiry {
+    std::chrono::seconds ttl{0}; // rounded up; 0: never, and negative: it has passed
+    qint64 expiresMs = 0;        // if the column names a moment; see WholeValue
+};
+
 class ExpiryColumn {
 public:
     // A unit in the name applies to the column's numbers: "ttl_days", "Lifetime (h)". The default is seconds.
     explicit ExpiryColumn(const QByteArray& name);
     ExpiryColumn() = default;
 
-    // Returns the time left: 0 if the text says "never", and a negative time if it has passed.
-    [[nodiscard]] Result<std::chrono::seconds> ttlIn(const QByteArray& text) const;
+    [[nodiscard]] Result<ColumnExpiry> expiryIn(const QByteArray& text) const;
 
     struct Unit {
         double seconds = 1;
@@ -29,8 +33,8 @@ public:
     };
 
 private:
-    std::optional<double> secondsIn(const QString& text) const;
-    std::optional<double> secondsOfNumber(double number) const;
+    std::optional<ColumnExpiry> expiryOfText(const QString& text) const;
+    std::optional<ColumnExpiry> expiryOfNumber(double number) const;
 
     QByteArray m_name;
     Unit m_unit;

@@ -319,15 +319,15 @@ std::optional<Result<Record>> JsonLayout::recordOfObject(QByteArrayView object,
         m_findings.note(
             u"Keys without a value get an empty one. An export with --keys-only has no values at all."_s);
     const auto value = valueOf(object, members);
-    const auto ttl = m_ttl < 0
-                         ? Result<std::chrono::seconds>(0)
-                         : m_expiry.ttlIn(jsontext::bytesOf(members.values[m_ttl]).value_or(QByteArray()));
-    if (!value || !ttl)
-        return std::unexpected(value ? ttl.error() : value.error());
+    const Result<ColumnExpiry> expiry =
+        m_ttl < 0 ? ColumnExpiry()
+                  : m_expiry.expiryIn(jsontext::bytesOf(members.values[m_ttl]).value_or(QByteArray()));
+    if (!value || !expiry)
+        return std::unexpected(value ? expiry.error() : value.error());
     Result<Record> record = recordFrom(key.join(':'), {});
-    if (!record || ttl->count() < 0)
+    if (!record || expiry->ttl.count() < 0)
         return record;
-    record->append(*value, *ttl);
+    record->append({.bytes = *value, .ttl = expiry->ttl, .expiresMs = expiry->expiresMs});
     if (m_hasTypeOrKind && !readTypeAndKind(typeAndKindIn(members), *record))
         m_findings.note(u"The field content_type is left out where it is no content type."_s);
     return record;

@@ -125,24 +125,24 @@ RedisDump::Form RedisDump::formOf(QByteArrayView sample)
     return !hasKeyField && QString::fromLatin1(sample).contains(untyped) ? Form::Untyped : Form::None;
 }
 
-Result<std::chrono::seconds> RedisDump::ttlOf(const jsontext::Members& entry) const
+Result<ColumnExpiry> RedisDump::expiryOf(const jsontext::Members& entry) const
 {
     // RIOT writes a Unix time in milliseconds as "ttl". Any smaller number is a duration in seconds.
     constexpr double firstSecondsMoment = 1e9;
     constexpr double firstMillisecondsMoment = 1e12;
     if (m_options.ttl == u"none")
-        return std::chrono::seconds(0);
+        return ColumnExpiry();
     if (const auto moment = jsontext::bytesOf(entryField(entry, {"expireat", "expiration", "absoluteTTL"})))
-        return m_moment.ttlIn(*moment);
+        return m_moment.expiryIn(*moment);
     const QByteArray ttl = jsontext::bytesOf(entryField(entry, {"ttl"})).value_or(QByteArray());
     // Redis answers 0 in a key's last half second, and -2 after it.
     if (ttl == "0" || ttl == "-2")
-        return std::chrono::seconds(-1);
+        return ColumnExpiry{.ttl = std::chrono::seconds(-1)};
     if (ttl.toDouble() >= firstSecondsMoment && ttl.toDouble() < firstMillisecondsMoment)
         return failure(ErrorCode::Malformed,
                        u"a TTL of %1 s is longer than ten years; --ttl-column none ignores all TTLs"_s.arg(
                            nameList({ttl})));
-    return m_ttl.ttlIn(ttl);
+    return m_ttl.expiryIn(ttl);
 }
 
 // The names are those under which the Redis port stores the keys of its databases.
@@ -181,14 +181,14 @@ std::optional<Result<Record>> RedisDump::recordOf(const QByteArray& name, const 
         storedKeyOf(name, entry).and_then([](const QByteArray& key) { return recordFrom(key, {}); });
     if (!record)
         return ofKey(record.error());
-    const Result<std::chrono::seconds> ttl = ttlOf(entry);
-    if (!ttl)
-        return ofKey(ttl.error());
+    const Result<ColumnExpiry> expiry = expiryOf(entry);
+    if (!expiry)
+        return ofKey(expiry.error());
     const Result<std::optional<WholeValue>> found = redisValueOf(*type, entry);
     if (!found)
         return ofKey(found.error());
     std::optional<WholeValue> value = *found;
-    if (!value || ttl->count() < 0)
+    if (!value || expiry->ttl.count() < 0)
         return record;
     constexpr QByteArrayView replacementCharacter("\xef\xbf\xbd");
     if (m_options.encoding.isEmpty() &&
@@ -197,7 +197,8 @@ std::optional<Result<Record>> RedisDump::recordOf(const QByteArray& name, const 
             u"Keys with U+FFFD, which the dump's tool may have written for other bytes, "
             "are left out; --encoding utf-8 stores them as they are"_s,
             name);
-    value->ttl = *ttl;
+    value->ttl = expiry->ttl;
+    value->expiresMs = expiry->expiresMs;
     record->append(*value);
     return record;
 }

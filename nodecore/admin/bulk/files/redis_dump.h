@@ -38,7 +38,7 @@ public:
 private:
     std::optional<Result<Record>> recordOf(const QByteArray& name, const jsontext::Members& entry);
     Result<QByteArray> storedKeyOf(const QByteArray& name, const jsontext::Members& entry);
-    Result<std::chrono::seconds> ttlOf(const jsontext::Members& entry) const;
+    Result<ColumnExpiry> expiryOf(const jsontext::Members& entry) const;
 
     const ReadOptions& m_options;
     FileFindings& m_findings;

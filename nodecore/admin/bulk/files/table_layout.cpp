@@ -227,12 +227,12 @@ Result<Record> TableLayout::recordOf(const TableRow& row) const
     for (qsizetype part = 1; part < m_key.size(); ++part)
         key += ':' + cells[m_key[part]];
     const Result<QByteArray> value = m_value < 0 ? objectOf(cells) : cells[m_value];
-    const auto ttl = m_ttl < 0 ? Result<std::chrono::seconds>(0) : m_expiry.ttlIn(cells[m_ttl]);
-    if (!value || !ttl)
-        return std::unexpected(value ? ttl.error() : value.error());
+    const Result<ColumnExpiry> expiry = m_ttl < 0 ? ColumnExpiry() : m_expiry.expiryIn(cells[m_ttl]);
+    if (!value || !expiry)
+        return std::unexpected(value ? expiry.error() : value.error());
     Result<Record> record = recordFrom(key, {});
-    if (record && ttl->count() >= 0)
-        record->append(*value, *ttl);
+    if (record && expiry->ttl.count() >= 0)
+        record->append({.bytes = *value, .ttl = expiry->ttl, .expiresMs = expiry->expiresMs});
     return record;
 }
 

@@ -113,6 +113,7 @@ private:
                     .options = m_terms.options,
                     .replacesAll = m_terms.overwrites,
                     .ttl = entry.ttl,
+                    .endsAt = entry.expiresMs > 0 ? std::optional(WallTime{entry.expiresMs}) : std::nullopt,
                     .needsNoValue = true},
                    [self = shared_from_this(), i](const RequestResult<PutResponse>& written) {
                        if (written || written.error().mayExist)

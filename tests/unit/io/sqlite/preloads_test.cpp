@@ -380,7 +380,8 @@ private Q_SLOTS:
                 gauge.add(DiskGauge::Wait(i % waitsEvery == 0 ? waitUs : 0));
             return gauge.isSlow();
         };
-        QVERIFY(!isSlowAfter(1, 1, 50'000));
+        QVERIFY(!isSlowAfter(4, 1, 0) && !gauge.mayBeSlow());
+        QVERIFY(!isSlowAfter(1, 1, 50'000) && gauge.mayBeSlow());
         QVERIFY(isSlowAfter(3, 1, 1000));
         QVERIFY(isSlowAfter(1000, 20, 1000));
         QVERIFY(!isSlowAfter(1000, 20, 100));
