@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the checks of single answers: "absent", listings, copies, and that an answer belongs to its request.
+#include "tests/sim/bounds.h"
 #include "tests/sim/history_builder.h"
 
 #include <QtTest>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/simulation.h"
 
+#include "tests/sim/bounds.h"
 #include "tests/sim/cluster_setup.h"
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"

@@ -340,27 +340,6 @@ std::vector<Violation> HistoryChecker::violations()
 
 } // namespace
 
-std::optional<QString> checkMessageSize(qsizetype largestMessage, qsizetype largestObject)
-{
-    if (largestMessage <= maxMessageBytes + largestObject)
-        return std::nullopt;
-    return QStringLiteral("a message of %1 bytes").arg(largestMessage);
-}
-
-std::vector<Violation> checkProbes(const History& history)
-{
-    std::vector<Violation> violations;
-    for (const Operation& operation : history.operations()) {
-        if (operation.isProbe && !operation.answered())
-            violations.push_back(
-                {11,
-                 QStringLiteral("enough nodes are up for the quorums, but the request failed: ") +
-                     describe(operation),
-                 operation.ended});
-    }
-    return violations;
-}
-
 std::vector<Violation> checkHistory(const History& history, const Promises& promises)
 {
     return HistoryChecker(history, promises).violations();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The checkers of a run. They see only the history: the clients' requests and answers.
 //
-// The rules (3, 9, 14, 15, 17 and the hints of 10 need the disks, so tests/sim has their checkers):
+// The rules (3, 9 to 11, 14, 15 and 17 need the simulator, so tests/sim has their checkers):
 //   1. After healing, every acknowledged write is present, or superseded by a write whose author had seen it.
 //   2. No deleted or superseded value returns, and no value appears that was never written.
 //   3. Within a bounded time all replicas are equal, hash trees agree, and hints and tombstones are gone.
@@ -76,14 +76,6 @@ struct Promises {
     // The clocks of all primaries of a key may have jumped forward, so its values may be deleted early.
     bool allClocksJump = false;
 };
-
-// The largest answer that a peer can request; it may be exceeded by one object.
-inline constexpr qsizetype maxMessageBytes = 1024 * 1024;
-// Checks rule 10 for the largest message of a run. Returns the violation, or nothing.
-std::optional<QString> checkMessageSize(qsizetype largestMessage, qsizetype largestObject);
-
-// Checks rule 11: every probe must have been answered.
-std::vector<Violation> checkProbes(const History& history);
 
 // Checks rules 1, 2, 4 to 8, 12 and 13. Returns the violations in the order of their steps.
 std::vector<Violation> checkHistory(const History& history, const Promises& promises);
