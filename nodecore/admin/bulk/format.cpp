@@ -120,12 +120,11 @@ void Record::noteStartOfTtls()
         countedAtMs = QDeadlineTimer::current().deadline();
 }
 
-WholeValue Record::wholeFromNow(qsizetype value) const
+WholeValue Record::wholeFrom(qsizetype value, QDeadlineTimer moment) const
 {
     WholeValue rest = whole(value);
     if (countedAtMs != 0)
-        rest.ttl =
-            ttlAfter(rest.ttl, std::chrono::milliseconds(QDeadlineTimer::current().deadline() - countedAtMs));
+        rest.ttl = ttlAfter(rest.ttl, std::chrono::milliseconds(moment.deadline() - countedAtMs));
     return rest;
 }
 
@@ -235,8 +234,9 @@ Result<Record> recordFromJson(const QByteArray& line, QStringView ttlField)
         if (!ttl)
             return failure(ErrorCode::Malformed,
                            u"\"ttl_s\" must be a whole number from 1 to %1"_s.arg(maxTtl.count()));
-        const qint64 end =
-            ttlField == u"none" || ttlField == u"ttl_s" ? 0 : each.value("expires_ms"_L1).toInteger();
+        const qint64 end = ttlField == u"none" || ttlField == u"ttl_s"
+                               ? 0
+                               : std::max<qint64>(0, each.value("expires_ms"_L1).toInteger());
         if (ttlField == u"none") {
             ttl = std::chrono::seconds(0);
         } else if (end > 0) {

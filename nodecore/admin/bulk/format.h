@@ -19,6 +19,7 @@
 #include "nodecore/protocol/whole_value.h"
 
 #include <QByteArray>
+#include <QDeadlineTimer>
 #include <QJsonObject>
 #include <QList>
 #include <QString>
@@ -50,7 +51,8 @@ struct Record {
 
     WholeValue whole(qsizetype value) const;
     // The same with what is left of the TTL, so that a late write does not move the expiry.
-    WholeValue wholeFromNow(qsizetype value) const;
+    WholeValue wholeFrom(qsizetype value, QDeadlineTimer moment) const;
+    WholeValue wholeFromNow(qsizetype value) const { return wholeFrom(value, QDeadlineTimer::current()); }
     void noteStartOfTtls(); // only the first call counts
     std::chrono::seconds ttlOf(qsizetype value) const { return ttls.value(value, std::chrono::seconds(0)); }
     void append(const WholeValue& value);

@@ -80,9 +80,10 @@ private:
         std::optional<WholeValue> follows; // the value that this import has just written to the key
         int staleReads = 0;                // that did not show it
         bool isWritten = false;
+        QDeadlineTimer began = QDeadlineTimer::current();
 
         // The record lists its latest value first, so the values are written in reverse order.
-        WholeValue nextValue() const { return record.whole(record.values.size() - 1 - next); }
+        WholeValue nextValue() const { return record.wholeFrom(record.values.size() - 1 - next, began); }
         // The first value has the TTL that is left. A further one must not change between its attempts.
         WholeValue toWrite() const
         {

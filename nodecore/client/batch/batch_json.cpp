@@ -27,6 +27,8 @@ QByteArray batchBody(const QList<ClientBatchEntry>& entries)
             json.textField(field::contentType, QString::fromLatin1(crdt::asCopy(entry.value.contentType)));
         if (entry.value.ttl.count() > 0)
             json.integerField(field::ttlS, entry.value.ttl.count());
+        if (entry.value.ttl.count() > 0 && entry.value.expiresMs > 0)
+            json.integerField(field::expiresMs, entry.value.expiresMs);
         if (entry.ifUnchanged)
             json.textField(field::ifMatch, QByteArrayView(entry.ringContext));
         else if (!entry.ringContext.isEmpty() || entry.op == RequestTrace::Kind::Delete) // even an empty one

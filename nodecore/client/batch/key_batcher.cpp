@@ -108,8 +108,7 @@ void KeyBatcher::remove(const Key& key, const QByteArray& ringContext, const QBy
 
 void KeyBatcher::add(std::deque<Call>& to, ClientBatchEntry entry, Done done)
 {
-    // A batch has no field for the exact end of a TTL.
-    if (bytesOf(entry) > largeEntry || entry.value.expiresMs > 0)
+    if (bytesOf(entry) > largeEntry)
         return sendSingly(entry, std::move(done));
     to.push_back({std::move(entry), std::move(done)});
     if (!m_endOfTurn.isActive())

@@ -53,6 +53,8 @@ Result<BatchEntry> entryFrom(const QJsonObject& object)
         entry.contentType = contentTypeOfEntry(reader);
         if (const auto seconds = reader.integer(field::ttlS, 1, maxTtl.count()))
             entry.ttl = std::chrono::seconds(*seconds);
+        if (const auto end = reader.integer(field::expiresMs, 1, std::numeric_limits<qint64>::max()))
+            entry.endsAt = WallTime{*end};
     }
     if (entry.op != RequestTrace::Kind::Get) {
         entry.context = utf8In(reader, field::context);

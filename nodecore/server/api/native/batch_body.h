@@ -21,10 +21,11 @@ namespace ringmaster {
 
 struct BatchEntry {
     RequestTrace::Kind op = RequestTrace::Kind::Get;
-    Key key = Key::placeholder(); // no other entry has it
-    QByteArray value = {};        // of a put
-    QByteArray contentType = {};  // of a put; empty: none
-    Ttl ttl = noTtl;              // of a put
+    Key key = Key::placeholder();        // no other entry has it
+    QByteArray value = {};               // of a put
+    QByteArray contentType = {};         // of a put; empty: none
+    Ttl ttl = noTtl;                     // of a put
+    std::optional<WallTime> endsAt = {}; // see PutRequest
     // Of a write, as in the header fields of a single one; not checked.
     std::optional<QByteArray> context = {};
     std::optional<QByteArray> ifMatch = {};

@@ -193,6 +193,7 @@ Result<std::vector<BatchRequest>> requestsOf(std::vector<BatchEntry> entries, co
         PutRequest write{std::move(entry.key), std::move(content), {}, writing};
         write.contentType = std::move(entry.contentType);
         write.ttl = entry.ttl;
+        write.endsAt = entry.endsAt;
         write.wantsOwnContext = !entry.overwrites; // even with return=siblings: a full answer leaves them out
         const WriteTerms terms{.context = entry.context,
                                .match = entry.ifMatch,
