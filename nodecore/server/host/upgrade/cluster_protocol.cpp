@@ -50,7 +50,8 @@ void ClusterProtocol::followPeers()
 // A node with addresses of others may have lost its disk. It must not finalize their cluster.
 bool ClusterProtocol::isAlone() const
 {
-    return m_ports.cluster.config().join.isEmpty() &&
+    const NodeConfig& config = m_ports.cluster.config();
+    return config.join.count(config.peerAddress) == config.join.size() &&
            m_ports.cluster.ring().nodes() == std::vector{m_ports.cluster.id()};
 }
 
