@@ -7,6 +7,7 @@ namespace ringmaster {
 
 Memtable::Memtable(qsizetype cacheBytes)
     : m_areas(areaCount)
+    , m_isFilled(areaCount, 0)
     , m_cacheBytes(cacheBytes)
 {}
 
@@ -38,11 +39,12 @@ void Memtable::prefetch(std::span<const Prefetcher::Object> objects) const
 
 const Memtable::Entry* Memtable::next(Area area, std::optional<QByteArrayView> after, Area last) const
 {
-    for (; area <= last; ++area, after.reset()) {
-        if (const Entry* const entry = m_areas[area].next(after))
-            return entry;
-    }
-    return nullptr;
+    if (area > last)
+        return nullptr;
+    if (const Entry* const entry = m_areas[area].next(after))
+        return entry;
+    const qsizetype filled = QByteArrayView(m_isFilled).first(last + 1).indexOf(1, area + 1);
+    return filled < 0 ? nullptr : m_areas[static_cast<size_t>(filled)].next(std::nullopt);
 }
 
 Memtable::Entry& Memtable::add(Area area, const QByteArray& name)
@@ -50,6 +52,7 @@ Memtable::Entry& Memtable::add(Area area, const QByteArray& name)
     auto entry = std::make_unique<Entry>();
     entry->m_name.append(name.constData(), name.size());
     entry->m_area = area;
+    m_isFilled[area] = 1;
     return m_areas[area].add(std::move(entry));
 }
 
@@ -174,7 +177,9 @@ void Memtable::trim()
 void Memtable::evict(Entry& entry)
 {
     moveTo(Entry::List::None, entry);
-    m_areas[entry.m_area].erase(entry);
+    const Area area = entry.m_area;
+    m_areas[area].erase(entry);
+    m_isFilled[area] = m_areas[area].isEmpty() ? 0 : 1;
 }
 
 void Memtable::moveTo(Entry::List list, Entry& entry, End end)

@@ -130,8 +130,9 @@ private:
     static qsizetype costOf(const Entry& entry);
 
     std::vector<NameIndex<Entry>> m_areas; // by area
-    EntryList m_unfolded;                  // ascending by m_durableSeq
-    EntryList m_clean;                     // in the order of the clock's hand
+    QByteArray m_isFilled; // a byte for each area, so that a scan need not visit the empty ones
+    EntryList m_unfolded;  // ascending by m_durableSeq
+    EntryList m_clean;     // in the order of the clock's hand
     std::vector<Entry*> m_rolledBackUnread;
     qsizetype m_cleanBytes = 0;
     qsizetype m_unfoldedBytes = 0;

@@ -21,6 +21,7 @@ namespace ringmaster {
 template <class Entry>
 class alignas(64) NameIndex {
 public:
+    bool isEmpty() const { return m_count == 0 && !m_further; }
     Entry* find(QByteArrayView name) const
     {
         const quint8 tag = tagOf(name);

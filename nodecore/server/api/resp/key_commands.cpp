@@ -17,7 +17,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr size_t keysAtOnce = 64;            // of one command
+constexpr size_t readsAtOnce = 64;           // of one command
+constexpr size_t writesAtOnce = 256;         // their answers bring no values
 constexpr std::chrono::seconds mostTime{30}; // of one command with many keys
 
 // Decides whether a command with many keys goes on. Once it has stopped, it stays stopped.
@@ -164,7 +165,7 @@ void readAll(RespCall call, RespSiblings policy, Want want, void (*write)(Reads&
                                                      .allowance = Allowance(call),
                                                      .lookups = call.shared->lookups});
     runSideBySide(
-        count, keysAtOnce,
+        count, readsAtOnce,
         [reads, ports = call.ports, words = std::move(call.words), policy,
          want](size_t i, std::function<void()> finished) {
             readOne(reads, ports, i, words[i + 1], policy, want, std::move(finished));
@@ -208,7 +209,7 @@ void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
         keys.insert(call.words[i]);
     const bool isEachKeyOnce = static_cast<size_t>(keys.size()) == count;
     runSideBySide(
-        count, isEachKeyOnce ? keysAtOnce : 1, // the last value of a key must win
+        count, isEachKeyOnce ? writesAtOnce : 1, // the last value of a key must win
         [writes, step, ports = call.ports, words = std::move(call.words)](size_t i,
                                                                           std::function<void()> finished) {
             if (!writes->allowance.goesOn()) {

@@ -21,11 +21,13 @@ constexpr std::chrono::seconds mostTransactionTime{1};
 // Fails if a transaction exceeds a limit.
 Result<StepReplies> applySteps(RespCell& cell, const std::vector<RespStep>& steps, RespVersion version)
 {
-    const ProcessorDeadline deadline(mostTransactionTime);
+    // Making one costs a system call.
+    const auto deadline =
+        steps.size() > 1 ? std::optional(ProcessorDeadline(mostTransactionTime)) : std::nullopt;
     QByteArrayList replies;
     qsizetype bytes = 0;
     for (const RespStep& step : steps) {
-        if (bytes > maxReplyOfCommand || (bytes > 0 && deadline.hasExpired()))
+        if (bytes > maxReplyOfCommand || (bytes > 0 && deadline && deadline->hasExpired()))
             return failure(
                 ErrorCode::TooLarge,
                 u"the transaction needs more than a second, or 64 MiB for its replies. Nothing was written"_s);
