@@ -5,6 +5,7 @@
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/engine/version/sole_value.h"
 
 #include <algorithm>
 #include <vector>
@@ -28,10 +29,9 @@ quint32 indexRowCheck(const Key& key)
     return static_cast<quint32>(checksumOf(key.bytes()));
 }
 
-// The copy has its own checksums.
-QByteArray indexRow(const Key& key, QByteArrayView set)
+// A copy has its own checksums.
+QByteArray indexRow(const Key& key, QByteArrayView copy)
 {
-    const QByteArrayView copy = set.size() <= wire::maxCopyBytes ? set : QByteArrayView();
     ByteWriter row(qsizetype{sizeof(quint32)} + copy.size());
     row.u32(indexRowCheck(key));
     row.raw(copy);
@@ -60,6 +60,13 @@ bool IndexedStore::covers(const Key& key) const
     return startsWithAny(key.bytes(), m_prefixes) && !isReservedKey(key.bytes());
 }
 
+QByteArrayView IndexedStore::copyOf(QByteArrayView set) const
+{
+    if (set.size() <= wire::maxCopyBytes)
+        return set;
+    return m_mayMark() && isLastingValue(set) ? wire::lastingValueMark : QByteArrayView();
+}
+
 // The writer has just read the object, so this needs no disk. An expired object may have lost its row.
 bool IndexedStore::keepsItsRow(const WriteBatch::ObjectChange& change)
 {
@@ -68,7 +75,7 @@ bool IndexedStore::keepsItsRow(const WriteBatch::ObjectChange& change)
         return false;
     const std::optional<QByteArray> before = latestObject(change.slot, change.key).value_or(std::nullopt);
     return before && before->size() > wire::maxCopyBytes && SiblingSet::hasValue(*before) &&
-           !SiblingSet::hasExpiry(*before);
+           !SiblingSet::hasExpiry(*before) && isLastingValue(*before) == isLastingValue(*change.bytes);
 }
 
 // A tombstone has lost its row already.
@@ -93,7 +100,7 @@ void IndexedStore::write(WriteBatch batch, WriteDone done)
             ++m_leaving[leaving.emplace_back(change).key];
         } else if (!keepsItsRow(change)) {
             batch.put(SideTable::Index, indexRowName(change.key.bytes()),
-                      indexRow(change.key, *change.bytes));
+                      indexRow(change.key, copyOf(*change.bytes)));
         }
     }
     if (pending.empty())
@@ -158,7 +165,7 @@ void IndexedStore::addRow(WriteBatch& batch, const ObjectRecord& durable)
                                                  ? latestObject(durable.slot, key).value_or(QByteArray())
                                                  : durable.bytes;
     if (latest && mayHaveValue(key, *latest))
-        batch.put(SideTable::Index, indexRowName(key.bytes()), indexRow(key, *latest));
+        batch.put(SideTable::Index, indexRowName(key.bytes()), indexRow(key, copyOf(*latest)));
 }
 
 void IndexedStore::removeRow(WriteBatch& batch, const Key& key)
@@ -171,7 +178,10 @@ bool IndexedStore::lacksRow(StoreReader& reader, const Key& key, QByteArrayView 
 {
     const Result<SidePage> page =
         reader.sideRange(indexRows({key.bytes(), key.bytes() + '\0'}, KeyOrder::Ascending, 1));
-    return page && (page->entries.empty() || page->entries.front().bytes != row);
+    if (!page || page->entries.empty())
+        return page.has_value();
+    const QByteArray& held = page->entries.front().bytes;
+    return held != row && !(row == indexRow(key, wire::lastingValueMark) && held == indexRow(key, {}));
 }
 
 Result<std::optional<QByteArray>> IndexedStore::sweep(StoreReader& reader, WriteBatch& batch,

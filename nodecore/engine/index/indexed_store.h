@@ -22,7 +22,11 @@ namespace ringmaster {
 
 class IndexedStore final : public ForwardingStore {
 public:
-    using ForwardingStore::ForwardingStore;
+    // mayMark: false while the previous release may open the store, because it would leave outdated marks.
+    IndexedStore(Store& store, std::function<bool()> mayMark)
+        : ForwardingStore(store)
+        , m_mayMark(std::move(mayMark))
+    {}
 
     void setPrefixes(QByteArrayList prefixes) { m_prefixes = std::move(prefixes); }
     bool covers(const Key& key) const;
@@ -43,7 +47,7 @@ public:
     void addRow(WriteBatch& batch, const ObjectRecord& durable);
     // Adds the removal of the row of an expired object, unless a write of the key is pending.
     void removeRow(WriteBatch& batch, const Key& key);
-    // True if the row is missing or is not this one; false if the store cannot read it.
+    // True if the row is missing or is not this one, except for a mark; false if the store cannot read it.
     static bool lacksRow(StoreReader& reader, const Key& key, QByteArrayView row);
 
     // Adds to the batch the removal of some rows from `start` on that no prefix covers. Returns the next
@@ -52,10 +56,12 @@ public:
                                                           const QByteArray& start) const;
 
 private:
+    QByteArrayView copyOf(QByteArrayView set) const;
     bool keepsItsRow(const WriteBatch::ObjectChange& change);
     int& pendingFor(quint32 check) { return m_pending.at(check % m_pending.size()); }
     bool isReaping(const WriteBatch::ObjectChange& change);
 
+    std::function<bool()> m_mayMark;
     QByteArrayList m_prefixes;
     DeleteWatcher m_deleteWatcher;
     // For each key, the removals of its row that are not durable yet. Reads still find such a key.

@@ -110,6 +110,11 @@ void RangeOperation::beginWave()
     const WallTime now = m_ports.clock.wallNow();
     for (size_t place = 0; place < m_wave.size(); ++place) {
         const Key& key = m_candidates.names[place];
+        if (m_request.detail != RangeRequest::Detail::Values && m_copies.isKnownToExist(key)) {
+            m_wave[place].exists = true;
+            m_largestRead = std::max(m_largestRead, key.bytes().size());
+            continue;
+        }
         if (std::optional<SiblingSet> copy = m_copies.valueOf(key, now)) {
             addRead(place, GetResponse{*std::move(copy), {}});
             continue;

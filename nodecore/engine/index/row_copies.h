@@ -20,6 +20,7 @@ public:
     void keepAgreed(const IndexPorts& ports, const RequestOptions& options);
     // Returns nothing if the key has to be read.
     std::optional<SiblingSet> valueOf(const Key& key, WallTime now) const;
+    bool isKnownToExist(const Key& key) const { return m_copies.value(key).set == wire::lastingValueMark; }
 
 private:
     struct Copy {

@@ -150,11 +150,8 @@ void NodeParts::connectReplica(ActorId actor)
     });
     replica.merger().setMaxSetBytes(config.maxSetBytes);
     replica.minter().setLeastDeltaSaving(config.leastDeltaSaving);
-    replica.minter().chooseLayoutBy([this] {
-        return ports.transport.versionInUse().value_or(protocolVersion) >= firstVersionWithKindsOfWrite
-                   ? crdt::Layout::Counters
-                   : crdt::Layout::Ages;
-    });
+    replica.minter().chooseLayoutBy(
+        [this] { return hasKindsOfWrite(ports.transport) ? crdt::Layout::Counters : crdt::Layout::Ages; });
     replica.merger().onSkipped([this](const Key& key, const Error& why) {
         const Result<Replica::HeldHashes> held = replica.heldHashes(key);
         skipped.skip(key, held ? held->durable.value_or(0) : 0, why.message, ports.clock.now());

@@ -55,7 +55,8 @@ struct NodeParts {
     HintStore hints;
     VersionHistory history;
     TombstoneAges tombstoneAges{ports.store, ports.clock, config.reap.after};
-    IndexedStore indexedStore{tombstoneAges}; // every object is written through it
+    // Every object is written through it.
+    IndexedStore indexedStore{tombstoneAges, [this] { return hasKindsOfWrite(ports.transport); }};
     Replica replica;
     ReapRounds rounds{ports.store};
     bool predatesSettings; // see StartState

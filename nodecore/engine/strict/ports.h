@@ -31,10 +31,7 @@ struct Ports {
 
     // During a change of the prefixes, the key has the kind that it had before.
     bool isStrict(const Key& key) const { return membership.settings().strict.covers(key.bytes()); }
-    bool decidesConditions() const
-    {
-        return transport.versionInUse().value_or(protocolVersion) >= firstVersionWithKindsOfWrite;
-    }
+    bool decidesConditions() const { return hasKindsOfWrite(transport); }
     TimerId after(Duration delay, std::function<void()> call) const
     {
         return timers.startAt(clock.now() + delay, std::move(call));

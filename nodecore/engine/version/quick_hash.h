@@ -9,10 +9,10 @@ namespace ringmaster {
 
 inline constexpr qsizetype leastQuickHashBytes = 1024;
 
-// True if a version is renewed, or is a state with crdt::Layout::Counters. Verifies only the set's head.
+// True if a version is renewed, is of a majority actor, or is a state with crdt::Layout::Counters. Verifies
+// only the set's head.
 bool hasQuickHash(QByteArrayView encodedSet);
-// Tells a sound set from all others, for the replicas of a read. With a quick hash, the head is enough: it
-// has the checksums of the values.
+// Tells a sound set from all others, for the replicas of a read. Its head has the checksums of the values.
 quint64 readDigestOf(QByteArrayView encodedSet);
 
 } // namespace ringmaster

@@ -31,6 +31,7 @@
 #include "nodecore/engine/version/quick_hash.h"
 #include "nodecore/engine/version/sibling_set_codec.h"
 #include "nodecore/engine/version/sole_value.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <QtEndian>
 
@@ -370,14 +371,15 @@ bool SiblingSet::hasExpiry(QByteArrayView bytes)
 bool hasQuickHash(QByteArrayView encodedSet)
 {
     return hasVersion(encodedSet, [](const ValueHead& head, QByteArrayView metadata, QByteArrayView value) {
-        return head.renewal.stamp != 0 ||
+        return head.renewal.stamp != 0 || isMajorityActor(head.dot.actor) ||
                (crdt::layoutOf(value) == crdt::Layout::Counters && crdt::labelIn(metadata));
     });
 }
 
 quint64 readDigestOf(QByteArrayView encodedSet)
 {
-    const std::optional<Parts> parts = hasQuickHash(encodedSet) ? partsOf(encodedSet) : std::nullopt;
+    const std::optional<Parts> parts =
+        SiblingSet::hasChecksums(encodedSet) ? partsOf(encodedSet) : std::nullopt;
     return checksumOf(parts ? parts->head : encodedSet);
 }
 
@@ -427,6 +429,14 @@ std::optional<WallTime> soleValueUntil(QByteArrayView encoded)
         return std::nullopt;
     return expiryOf(head.written, parts->body.first(head.metadataBytes), head.renewal)
         .value_or(WallTime{std::numeric_limits<qint64>::max()});
+}
+
+bool isLastingValue(QByteArrayView encoded)
+{
+    return soleValueUntil(encoded) == WallTime{std::numeric_limits<qint64>::max()} &&
+           hasVersion(encoded, [](const ValueHead&, QByteArrayView metadata, QByteArrayView) {
+               return !hasExpiredMark(metadata) && !crdt::labelIn(metadata);
+           });
 }
 
 std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded)

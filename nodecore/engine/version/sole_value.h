@@ -23,6 +23,8 @@ std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded);
 // Returns when the only version of an encoded set expires, which may be the largest time. Returns nothing
 // unless the set is complete and has one version, which is a value of any kind. Verifies only the head.
 std::optional<WallTime> soleValueUntil(QByteArrayView encoded);
+// True if that version is a plain value that never expires.
+bool isLastingValue(QByteArrayView encoded);
 
 // True if merging the two sets certainly gives the later one.
 inline bool supersedes(const SoleValue& later, const SoleValue& earlier)

@@ -9,6 +9,7 @@
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/env/link_terms.h"
+#include "nodecore/base/env/transport.h"
 #include "nodecore/base/result.h"
 #include "nodecore/base/types.h"
 
@@ -27,6 +28,10 @@ inline constexpr quint16 oldestProtocolVersion = 12;
 inline constexpr quint16 firstVersionWithReplicaChoice = 13;
 // An older program would take a renewed value for damage, and drop the votes on an ordinary key.
 inline constexpr quint16 firstVersionWithKindsOfWrite = 13;
+inline bool hasKindsOfWrite(const Transport& transport)
+{
+    return transport.versionInUse().value_or(protocolVersion) >= firstVersionWithKindsOfWrite;
+}
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

@@ -16,6 +16,8 @@ namespace ringmaster::wire {
 
 inline constexpr int maxNames = 1024;
 inline constexpr qsizetype maxCopyBytes = 512; // of a sibling set in a row of the index
+// Stands for the copy of a larger set that has one version: a plain value without an expiry.
+inline constexpr QByteArrayView lastingValueMark = "v";
 inline constexpr qsizetype maxIndexPrefixBytes = 255;
 inline constexpr size_t maxIndexDeclarations = 256;
 
@@ -39,7 +41,7 @@ struct NamesReply {
     // make the sender a replica.
     std::optional<std::vector<SlotRange>> provenSlots = {};
     quint64 view = 0; // in which the sender votes on strict keys; 0: in none
-    // For the names, in their order: the set that the sender would give to a read, or no bytes.
+    // For the names, in their order: the set that the sender would give to a read, its mark, or no bytes.
     std::vector<QByteArray> copies = {};
     friend bool operator==(const NamesReply&, const NamesReply&) = default;
 };

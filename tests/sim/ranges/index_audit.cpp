@@ -3,6 +3,7 @@
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/version/edit.h"
+#include "nodecore/engine/version/sole_value.h"
 #include "tests/sim/convergence.h"
 #include "tests/sim/simulation.h"
 
@@ -38,8 +39,10 @@ std::optional<QString> rowsApart(VirtualDisk& disk, const QByteArrayList& prefix
             return page.error().message;
         for (const ObjectRecord& record : page->records) {
             const QByteArray& key = record.key.bytes();
+            const std::optional<SoleValue> sole = soleValueIn(record.key, record.bytes);
             if (const auto row = rows.find(key);
-                row != rows.end() && !row->second.isEmpty() && row->second != record.bytes)
+                row != rows.end() && !row->second.isEmpty() && row->second != record.bytes &&
+                !(row->second == wire::lastingValueMark && sole && !sole->expiry))
                 return u"an outdated copy of "_s + QString::fromUtf8(key);
             if (record.live && startsWithAny(key, prefixes) && !isReservedKey(key) && rows.erase(key) == 0 &&
                 !hasExpired(record, now))

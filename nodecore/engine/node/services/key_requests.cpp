@@ -67,11 +67,6 @@ void checkLease(const PeerDirectory& peers, RequestResult<Response>& result, Req
             .error = *why, .quorum = result->quorum, .mayExist = kind != RequestTrace::Kind::Get});
 }
 
-bool hasKindsOfWrite(const Transport& transport)
-{
-    return transport.versionInUse().value_or(protocolVersion) >= firstVersionWithKindsOfWrite;
-}
-
 // Takes the wait off the write's budget. If the node has stood still past that, the sender has given up.
 void holdBackForwarded(KeyTurns& turns, const wire::ForwardRequest& write,
                        std::function<void(wire::ForwardRequest)> handle)

@@ -12,8 +12,7 @@ std::optional<BatchedWrites::Ticket> BatchedWrites::tryBegin(PutRequest& request
                                                              PutCallback& done)
 {
     // A full replica of the previous release would refuse a delete together with the values of its batch.
-    if (!request.content &&
-        m_ports.node.transport.versionInUse().value_or(protocolVersion) < firstVersionWithKindsOfWrite)
+    if (!request.content && !hasKindsOfWrite(m_ports.node.transport))
         return std::nullopt;
     std::optional<UsualCase> usual =
         usualCaseOf(m_ports.node, request.key, request.options, &Replication::writeQuorum);

@@ -4,6 +4,7 @@
 #include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
 #include <map>
@@ -49,7 +50,8 @@ QByteArrayView encodedStateIn(const Sibling& version)
 bool needsProtocol13(const SiblingSet& set)
 {
     return std::ranges::any_of(set.allSiblings(), [](const Sibling& version) {
-        return version.renewal.stamp != 0 || layoutOf(encodedStateIn(version)) == Layout::Counters;
+        return version.renewal.stamp != 0 || isMajorityActor(version.dot.actor) ||
+               layoutOf(encodedStateIn(version)) == Layout::Counters;
     });
 }
 

@@ -3,6 +3,7 @@
 #include "nodecore/engine/index/range_operation.h"
 #include "tests/support/virtual_cluster.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 #include <optional>
@@ -165,6 +166,42 @@ private Q_SLOTS:
         QVERIFY(cluster.overwrite("job7", value, noTtl));
         QCOMPARE(cluster.rows(1), 2);
         QCOMPARE(cluster.keysOf(), (QByteArrayList{"job7", "last"}));
+    }
+
+    void namesOfLargeValuesCostNoRead()
+    {
+        IndexedCluster cluster(3);
+        const QByteArrayList keys = cluster.fill("k", 100, QByteArray(2000, 'v'));
+        cluster.runFor(1s);
+        qsizetype bytes = 0;
+        cluster.network().watch([&bytes](int, int, VirtualNetwork::Fate, QByteArrayView message, MonoTime) {
+            bytes += message.size();
+        });
+        QCOMPARE(cluster.keysOf({.keys = {}, .detail = RangeRequest::Detail::Names}), keys);
+        QCOMPARE_LT(bytes, 2 * keys.size() * (keys.first().size() + 5)); // two lists of names
+        QCOMPARE(valuesOf(cluster.page({}).value().items.at(0).siblings), {QByteArray(2000, 'v')});
+    }
+
+    void namesFollowLargeValuesThatChangeExpireAndGo()
+    {
+        IndexedCluster cluster(3);
+        const QByteArrayList keys = cluster.fill("k", 6, QByteArray(2000, 'v'));
+        QRandomGenerator chance(7);
+        for (int step = 0; step < 300; ++step) {
+            const QByteArray& key = keys[chance.bounded(keys.size())];
+            const QByteArray value(chance.bounded(4) == 0 ? 10 : 2000, static_cast<char>('a' + step % 26));
+            if (const int act = chance.bounded(5); act == 0)
+                cluster.erase(key);
+            else if (act == 1)
+                QVERIFY(cluster.put(chance.bounded(3), key, value));
+            else
+                QVERIFY(cluster.overwrite(key, value, act == 2 ? Ttl(5ms) : noTtl));
+            cluster.runFor(50ms);
+            QByteArrayList present = keys;
+            present.removeIf(
+                [&](const QByteArray& each) { return !isPresent(cluster.get(0, each).value().siblings); });
+            QCOMPARE(cluster.keysOf({.keys = {}, .detail = RangeRequest::Detail::Names}), present);
+        }
     }
 
     void aJumpOfTheClockTakesNoKeyOutOfTheIndex_data()
