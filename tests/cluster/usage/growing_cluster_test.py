@@ -127,6 +127,16 @@ class GrowingCluster(Usage):
         self.said(0, "cluster", "start", "--history", 5, "--detach", *where)
         self.assertIn("v", self.said(0, "get", "k", *where))
 
+    def test_a_founder_that_names_itself_takes_no_older_node_once_it_has_data(self) -> None:
+        founder = Node(self.box, "n1")
+        founder.options = ["--replicas", 1, "--join", founder.peer]
+        found([founder])
+        founder.write(b"k", b"v")
+        wait_for("the protocol is settled", lambda: "the cluster uses peer protocol 13" in founder.log.read_text())
+        older = Node(self.box, "n2", ["--offer-protocol", 12])
+        older.start([founder])
+        wait_for("the older node is refused", lambda: "Upgrade ringnode on n2." in older.log.read_text())
+
     def test_a_local_cluster_keeps_a_chosen_n(self) -> None:
         where = ("--dir", self.box.folder / "local")
         self.addCleanup(self.box.run, "ringctl", "cluster", "stop", *where)
