@@ -25,6 +25,17 @@ class RedisPort(Usage):
         self.assertRegex(client("MSET", "a", 1, "b", 2_000_000 * "x"), "^-ERR .* Nothing was written")
         self.assertEqual(client("EXISTS", "a"), 0)
 
+    def test_a_repeated_key_does_not_make_a_command_go_key_by_key(self):
+        nodes = self.cluster("--replicas", 1, size=1)
+        [client] = self.clients(nodes)
+        keys = [f"k{number}" for number in range(1000)]
+        before = nodes[0].api("stats")["storage"]["commits"]
+        client("MSET", *(word for key in keys for word in (key, "first")), "k0", "last")
+        self.assertEqual(client("MGET", "k0", "k1"), [b"last", b"first"])
+        self.assertRegex(client("DEL", "k0", ""), "^-ERR")
+        self.assertEqual(client("DEL", *keys, "k0"), len(keys))
+        self.assertLess(nodes[0].api("stats")["storage"]["commits"] - before, len(keys))
+
     def test_an_ordinary_counter_is_exact_while_the_network_is_whole(self):
         self.count_together(self.clients(self.cluster(size=4) * 2))
 

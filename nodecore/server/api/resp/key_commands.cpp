@@ -9,7 +9,7 @@
 #include "nodecore/server/modify/shown_value.h"
 
 #include <QDeadlineTimer>
-#include <QSet>
+#include <QHash>
 
 #include <algorithm>
 
@@ -200,23 +200,32 @@ struct Writes {
 // Writes all keys of the command, each with the value that follows it, or deletes them all.
 void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
 {
+    const size_t step = hasValues ? 2 : 1;
+    QHash<QByteArray, size_t> lastPlaces; // the last value of a key wins
+    // The keys are written one by one, so what is sure to fail is refused first.
+    for (size_t at = 1; at < call.words.size(); at += step) {
+        const Result<Key> key = Key::fromBytes(call.words[at]);
+        const std::optional<Error> why =
+            key ? beyondBounds({*key, hasValues ? call.words[at + 1] : QByteArray(), {}, {}},
+                               call.ports.node.config().maxValueBytes)
+                : key.error();
+        if (why)
+            return call.done(errorReply(RequestFailure{.error = *why, .quorum = {}}));
+        lastPlaces.insert(call.words[at], at);
+    }
+    QList<size_t> places = lastPlaces.values();
+    std::ranges::sort(places);
     const auto writes = std::make_shared<Writes>(
         Writes{.reply = call.writer(), .done = std::move(call.done), .allowance = Allowance(call)});
-    const size_t step = hasValues ? 2 : 1;
-    const size_t count = (call.words.size() - 1) / step;
-    QSet<QByteArray> keys;
-    for (size_t i = 1; i < call.words.size(); i += step)
-        keys.insert(call.words[i]);
-    const bool isEachKeyOnce = static_cast<size_t>(keys.size()) == count;
     runSideBySide(
-        count, isEachKeyOnce ? writesAtOnce : 1, // the last value of a key must win
-        [writes, step, ports = call.ports, words = std::move(call.words)](size_t i,
-                                                                          std::function<void()> finished) {
+        static_cast<size_t>(places.size()), writesAtOnce,
+        [writes, step, places, ports = call.ports,
+         words = std::move(call.words)](size_t i, std::function<void()> finished) {
             if (!writes->allowance.goesOn()) {
                 writes->count(std::unexpected(RequestFailure{Allowance::whyStopped(), {}, false}));
                 return finished();
             }
-            const size_t at = 1 + i * step;
+            const size_t at = places[static_cast<qsizetype>(i)];
             writeValue(ports, words[at], step == 2 ? SiblingSet::Content(words[at + 1]) : std::nullopt,
                        step == 2 ? Precondition::None : Precondition::Present, noTtl,
                        [writes, finished = std::move(finished)](const RequestResult<PutResponse>& result) {
@@ -284,18 +293,6 @@ void answerMset(RespCall call)
 {
     if (call.words.size() % 2 == 0)
         return call.done(errorReply(call, QStringLiteral("wrong number of arguments for 'mset' command")));
-    // The keys are written one by one, so what is sure to fail is refused first.
-    for (size_t at = 1; at < call.words.size(); at += 2) {
-        const Result<Key> key = Key::fromBytes(call.words[at]);
-        const std::optional<Error> why =
-            key ? beyondBounds({*key, call.words[at + 1], {}, {}}, call.ports.node.config().maxValueBytes)
-                : key.error();
-        if (why) {
-            RespWriter reply = call.writer();
-            writeFailure(reply, {.error = *why, .quorum = {}});
-            return call.done(reply.take());
-        }
-    }
     writeAll(std::move(call), true, [](Writes& writes) { writes.reply.ok(); });
 }
 
