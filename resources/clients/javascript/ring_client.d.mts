@@ -78,6 +78,7 @@ export interface BatchEntry {
     if_none_match?: "*";
     overwrite?: boolean;
     ttl_s?: number;
+    expires_ms?: number;
 }
 
 export interface RequestOptions {

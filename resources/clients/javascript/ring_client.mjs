@@ -163,7 +163,7 @@ function bodyOf(value) {
 const entryFields = {
     op: asHeader, key: asKey, key_base64: asHeader, value: asGiven, value_base64: asHeader, content_type: asHeader,
     context: asHeader, idempotency_key: asHeader, if_match: asHeader, if_none_match: asHeader, overwrite: asFlag,
-    ttl_s: asSafeInteger,
+    ttl_s: asSafeInteger, expires_ms: asSafeInteger,
 };
 
 function encodedEntry(entry) {

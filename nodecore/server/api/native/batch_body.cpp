@@ -55,6 +55,8 @@ Result<BatchEntry> entryFrom(const QJsonObject& object)
             entry.ttl = std::chrono::seconds(*seconds);
         if (const auto end = reader.integer(field::expiresMs, 1, std::numeric_limits<qint64>::max()))
             entry.endsAt = WallTime{*end};
+        if (entry.endsAt && entry.ttl == noTtl)
+            reader.reject(field::expiresMs, u"given beside \"ttl_s\""_s);
     }
     if (entry.op != RequestTrace::Kind::Get) {
         entry.context = utf8In(reader, field::context);

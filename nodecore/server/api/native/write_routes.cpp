@@ -23,16 +23,17 @@ namespace {
 // Returns the value for PutRequest::endsAt, or Malformed. With this field, a write keeps the exact expiry of
 // the value that it replaces. It is no parameter, because nodes of earlier releases refuse unknown
 // parameters, and ignore unknown fields.
-Result<std::optional<WallTime>> expiryFieldOf(const HttpRequest& request)
+Result<std::optional<WallTime>> expiryFieldOf(const HttpRequest& request, Ttl ttl)
 {
     const std::optional<QByteArrayView> field = request.field("X-Ring-Expires-Ms");
     if (!field)
         return std::nullopt;
-    if (const qint64 ms = field->toLongLong(); ms > 0)
+    if (const qint64 ms = field->toLongLong(); ms > 0 && ttl != noTtl)
         return WallTime{ms};
     return failure(
         ErrorCode::Malformed,
-        QStringLiteral("X-Ring-Expires-Ms must be the expires_ms of a read. Nothing was written."));
+        QStringLiteral(
+            "X-Ring-Expires-Ms must be the expires_ms of a read, beside ttl_s. Nothing was written."));
 }
 
 struct WritePorts {
@@ -79,7 +80,7 @@ void write(const WritePorts& all, ApiRequest& request, WriteContent given, const
     write.increment = given.increment;
     write.contentType = *std::move(type);
     write.ttl = std::chrono::seconds(request.parameters.number(parameter::ttlS).value_or(0));
-    const Result<std::optional<WallTime>> end = expiryFieldOf(request.http);
+    const Result<std::optional<WallTime>> end = expiryFieldOf(request.http, write.ttl);
     if (!end)
         return reply.fail(end.error());
     write.endsAt = *end;

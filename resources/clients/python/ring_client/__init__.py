@@ -186,7 +186,7 @@ def _type_kept(old_type: str | None, value: object) -> str | None:
 _ENTRY_FIELDS: dict[str, Callable[[str, object], object]] = {
     "op": _header, "key": _key, "key_base64": _header, "value": _key, "value_base64": _header, "content_type": _header,
     "context": _header, "idempotency_key": _header, "if_match": _header, "if_none_match": _header, "overwrite": _flag,
-    "ttl_s": _whole}
+    "ttl_s": _whole, "expires_ms": _whole}
 
 
 def _encoded_entry(entry: object) -> dict[str, Any]:
