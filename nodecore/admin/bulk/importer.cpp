@@ -7,12 +7,14 @@
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/client/old_cluster.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/value.h"
 #include "nodecore/engine/version/kinds.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
 
 #include <QTimer>
 
+#include <algorithm>
 #include <numeric>
 
 namespace ringmaster {
@@ -116,7 +118,9 @@ bool Importer::isReadFirst(const Record& record) const
     if (m_options.writes == Writes::None)
         return m_limits.problem.isEmpty() &&
                (m_options.onConflict != OnConflict::Replace || m_options.skipsEqual || record.isStrict);
-    return m_options.onConflict != OnConflict::Sibling || record.isStrict || !m_strict ||
+    const auto merges = [](const QByteArray& type) { return crdt::typeOfContent(type).has_value(); };
+    const bool mayMoveExpiry = !record.ttls.isEmpty() && std::ranges::any_of(record.contentTypes, merges);
+    return m_options.onConflict != OnConflict::Sibling || record.isStrict || mayMoveExpiry || !m_strict ||
            m_strict->covers(record.key) || !checkHasOneType(record);
 }
 

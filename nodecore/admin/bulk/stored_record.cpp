@@ -48,6 +48,12 @@ bool haveSameContent(const WholeValue& one, const WholeValue& other)
            std::ranges::equal(ofOne->items, ofOther->items, {}, textOf, textOf);
 }
 
+bool endsBefore(const WholeValue& one, const WholeValue& other)
+{
+    const bool isEarlier = one.expiresMs > 0 ? one.expiresMs < other.expiresMs : one.ttl < other.ttl;
+    return one.ttl.count() > 0 && (other.ttl.count() == 0 || isEarlier);
+}
+
 bool disagreeOnItem(const crdt::Value& held, const crdt::Value& added)
 {
     return std::ranges::any_of(added.items, [&held](const crdt::Item& item) {
@@ -84,6 +90,10 @@ Result<void> checkFitsBeside(const ClientValue& found, const Record& record)
             const std::optional<crdt::Value> added = mergingValueIn(record.whole(at));
             if (added && added->type != held->type)
                 return std::unexpected(crdt::wrongType(held->type, added->type));
+            if (added && endsBefore(record.wholeFromNow(at), sibling.whole()))
+                return failure(
+                    ErrorCode::Conflict,
+                    u"The %1 would expire earlier, and takes no sibling."_s.arg(crdt::nameOf(held->type)));
             if (added && disagreeOnItem(*held, *added))
                 return failure(ErrorCode::Conflict, u"The %1 has another value, and takes no sibling."_s.arg(
                                                         crdt::nameOf(held->type)));

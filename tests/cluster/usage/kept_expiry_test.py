@@ -10,7 +10,7 @@ from usage import ROOT, Node, Usage
 
 CLIENTS = ROOT / "resources/clients"
 sys.path.append(str(CLIENTS / "python"))
-from ring_client import Client  # noqa: E402
+from ring_client import Client, RingError  # noqa: E402
 
 UPDATE_IN_JAVASCRIPT = """const { Client } = await import(process.argv[1]);
 await new Client(process.argv[2]).update(process.argv[3], () => "js");"""
@@ -94,6 +94,28 @@ class KeptExpiry(Usage):
         node = self.serve()
         self.assertEqual(node.call("PUT", "/api/v1/kv/k?ttl_s=9", b"v", {"X-Ring-Expires-Ms": "soon"}).status, 400)
         self.assertEqual(node.read(b"k")["siblings"], [])
+
+    def test_an_expiry_needs_its_ttl(self) -> None:
+        node = self.serve()
+        end = int(time.time()) * 1000 + 899_123
+        entry = {"op": "put", "key": "k", "value": "v", "expires_ms": end}
+        self.assertEqual(node.call("PUT", "/api/v1/kv/k", b"v", {"X-Ring-Expires-Ms": str(end)}).status, 400)
+        with Client(node.url) as client:
+            with self.assertRaisesRegex(RingError, "beside"):
+                client.batch([entry])
+            self.assertEqual(node.read(b"k")["siblings"], [])
+            client.batch([entry | {"ttl_s": 900}])
+        self.assertEqual(node.read(b"k")["siblings"][0]["expires_ms"], end)
+
+    def test_an_import_of_siblings_shortens_the_life_of_no_hash_or_set(self) -> None:
+        redis = Resp(self.box, self.cluster()[0].redis)
+        redis.pipeline([("HSET", "hash", "a", 1), ("SADD", "set", "a"), ("EXPIRE", "hash", 600), ("EXPIRE", "set", 600)])
+        self.box.ctl("export", "old.jsonl")
+        self.said(0, "import", "old.jsonl", "--on-conflict", "sibling")
+        redis.pipeline([("PERSIST", "hash"), ("EXPIRE", "set", 9000)])
+        self.assertIn("would expire earlier", self.said(6, "import", "old.jsonl", "--on-conflict", "sibling"))
+        self.assertEqual(redis("TTL", "hash"), -1)
+        self.assertGreater(redis("TTL", "set"), 8000)
 
 
 if __name__ == "__main__":
