@@ -99,6 +99,8 @@ void HealthMonitor::gather()
             continue;
         ++m_awaited;
         const QString name = each.member.name;
+        if (!each.reachable) // its key may have been revoked
+            m_requests.checkAnew(name);
         m_snapshot.unheard.insert(name, u"%1 does not answer in time."_s.arg(each.member.httpAddress));
         m_requests.get(
             each.member, route::report.data(), reportTimeout,

@@ -27,6 +27,8 @@ public:
     void get(const Member& member, const QByteArray& target, std::chrono::milliseconds timeout, Done done);
     // True if the member has answered the last request by rejecting this node's certificate.
     bool isRefusedBy(const QString& member) const;
+    // The next request reads the certificates again, and checks the member on a new connection.
+    void checkAnew(const QString& member) { m_links[member].hasCredentials = false; }
 
 private:
     struct Link {

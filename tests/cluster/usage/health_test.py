@@ -35,6 +35,7 @@ class Health(Usage):
         self.box.use_tls()
         one, _, three = self.cluster()
         three.stop(signal.SIGKILL)
+        self.await_findings(one, ("node_down", "warning", ["n3"]))  # n1 has read its files before the revocation
         old = self.save("old-ca.crt", (self.box.pki / "ca.crt").read_bytes())
         for option in "--tls-cert", "--tls-key", "--tls-ca":  # the dead server keeps its files
             at = three.options.index(option) + 1
